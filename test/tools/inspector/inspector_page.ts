@@ -113,9 +113,11 @@ export class InspectorPage {
       state: "attached",
     });
     await this.waitUntilRead();
-    await this.page.locator("#verdict", { hasNotText: /^$|^The findings appear/ }).waitFor({
-      state: "attached",
-    });
+    await this.page.locator("#verdict", { hasNotText: /^$|^Loading|^The findings appear/ }).waitFor(
+      {
+        state: "attached",
+      },
+    );
   }
 
   /** Leaves the diagnosis and its evidence for the start of the event list. */

@@ -67,3 +67,58 @@ browserTest("The Pods tab shows the pods of a capture's accepted registrations",
   expect(text).toMatch(/^blue +51-52 /m);
   expect(text).toContain("later reported none: 51-52");
 });
+
+/** Holds back the calls of a method for the first file, until the returned function is called. */
+async function delayCalls({ page }: InspectorPage, method: string): Promise<() => Promise<void>> {
+  const release = await page.evaluateHandle((method) => {
+    const { postMessage } = Worker.prototype;
+    const delayed: (() => Promise<void>)[] = [];
+    Worker.prototype.postMessage = function (message) {
+      if (message.method !== method || message.sourceId !== 1) {
+        return postMessage.call(this, message);
+      }
+      delayed.push(() =>
+        new Promise((resolve) => {
+          this.addEventListener("message", ({ data }) => {
+            if (data.callId === message.callId) resolve();
+          });
+          postMessage.call(this, message);
+        })
+      );
+    };
+    return () => Promise.all(delayed.map((send) => send()));
+  }, method);
+  return async () => void await release.evaluate((release) => release());
+}
+
+for (const [tab, method] of [["pods", "getPods"], ["summary", "getSummary"]] as const) {
+  browserTest(`The ${tab} tab says that it is loading, and drops a late result`, async () => {
+    const inspector = await openInspector();
+    const { page } = inspector;
+    await inspector.open(`${CAPTURES}/pod-registration.pcap`);
+    await inspector.drop({ name: "log", bytes: metadataLog(registerBroker(1, "second")) });
+    await inspector.waitForText("#progress-text", /^2 events/);
+    await page.selectOption("#source", { label: "pod-registration.pcap" });
+    const release = await delayCalls(inspector, method);
+    await page.click(`#tab-${tab}`);
+    const whileLoading = await inspector.getText(`#panel-${tab}`);
+    await page.selectOption("#source", { label: "log" });
+    await inspector.waitForText(`#panel-${tab}`, /second|1 record batch/);
+    const report = await inspector.getText(`#panel-${tab}`);
+    await release();
+    expect([whileLoading, await inspector.getText(`#panel-${tab}`)]).toEqual(["Loading…", report]);
+  });
+}
+
+browserTest("The late error of a filter does not appear under another file", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await inspector.open(`${CAPTURES}/pod-registration.pcap`);
+  await inspector.open(SNAPSHOT);
+  await page.selectOption("#source", { index: 0 });
+  const release = await delayCalls(inspector, "setQuery");
+  await inspector.submit("#filter", "api==");
+  await page.selectOption("#source", { index: 1 });
+  await release();
+  expect(await page.locator("#filter-error").textContent()).toBe("");
+});

@@ -2,6 +2,8 @@ import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { containsSecret, KeyLog } from "../../../capture/tls/key_log.ts";
 import { ALL_EVENTS, MIN_PERIOD_SECONDS } from "../protocol.ts";
 import type {
+  ExportedFile,
+  ExportFormat,
   FieldMatch,
   FieldNode,
   Period,
@@ -54,9 +56,17 @@ export class Actions {
     return this.store.state;
   }
 
-  /** Calls a method of the worker for the source being shown. */
+  /**
+   * Calls a method of the worker for the source being shown. If another source is shown by the time
+   * of the result, the promise never settles, so that no caller can show it under the wrong name.
+   */
   call<Method extends keyof WorkerApi>(method: Method, ...args: Parameters<WorkerApi[Method]>) {
-    return this.#worker.call(this.state.sourceId, method, ...args);
+    return this.#dropIfLate(this.#worker.call(this.state.sourceId, method, ...args));
+  }
+
+  /** Exports an event of the source being shown. The user may look at another one meanwhile. */
+  exportEvent(id: number, format: ExportFormat): Promise<ExportedFile> {
+    return this.#worker.call(this.state.sourceId, "exportEvent", id, format);
   }
 
   /** Opens files and shows the first one. Key logs among them are applied to all sources. */
@@ -147,9 +157,7 @@ export class Actions {
    * Rejects, and changes nothing, if there is no such message.
    */
   async readAs(name: string): Promise<void> {
-    const { sourceId } = this.state;
     if (name !== "") await this.call("checkMessageName", name);
-    if (sourceId !== this.state.sourceId) return;
     this.#reload({ ...getCurrentSource(this.state)!, options: this.state.options, readAs: name });
   }
 
@@ -169,14 +177,18 @@ export class Actions {
     // The next change may come before the worker responds, and must build on this one.
     this.#updateSource(sourceId, { query: { ...query, filter: previous.filter } });
     this.store.update({ isFilterPending: true });
-    try {
-      await this.call("setQuery", query);
-    } catch (error) {
-      this.#updateSource(sourceId, { query: previous });
-      return this.store.update({ isFilterPending: false, filterError: (error as Error).message });
-    }
-    this.#updateSource(sourceId, { query });
-    this.store.update({ isFilterPending: false, filterError: "", position: -1 });
+    // The source keeps its query even if another one is shown by then.
+    const update = this.#worker.call(sourceId, "setQuery", query).then(
+      () => this.#updateSource(sourceId, { query }),
+      (error: Error) => {
+        this.#updateSource(sourceId, { query: previous });
+        return error.message;
+      },
+    );
+    const filterError = await this.#dropIfLate(update) ?? "";
+    this.store.update({ isFilterPending: false, filterError });
+    if (filterError) return;
+    this.store.update({ position: -1 });
     await this.#selectNearest(eventId);
   }
 
@@ -301,6 +313,11 @@ export class Actions {
   addError(error: string): void {
     const { errors } = this.state;
     if (!errors.includes(error)) this.store.update({ errors: [...errors, error] });
+  }
+
+  #dropIfLate<Result>(result: Promise<Result>): Promise<Result> {
+    const { sourceId } = this.state;
+    return result.finally(() => sourceId === this.state.sourceId || new Promise(() => {}));
   }
 
   #selectField(offset: number, { nodeId, ancestors, range, description }: FieldMatch): void {

@@ -61,8 +61,7 @@ function createControls(actions: Actions, menu: Menu, details: EventDetails): HT
 
 function createExportButton(actions: Actions, menu: Menu, id: number): HTMLElement {
   const items = Object.entries(EXPORT_LABELS).map(([format, label]) => {
-    const save = async () =>
-      download(await actions.call("exportEvent", id, format as ExportFormat));
+    const save = async () => download(await actions.exportEvent(id, format as ExportFormat));
     return [label, () => actions.reportErrors(save)] as const;
   });
   const button = createButton("Export…", () => {

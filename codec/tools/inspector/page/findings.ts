@@ -24,7 +24,7 @@ export class FindingList {
   async #render(state: PageState, previous: PageState): Promise<void> {
     const key = getReadingKey(state);
     // The worker may be busy for a while, and the old findings may quote what is now hidden.
-    if (state.sourceId !== previous.sourceId) this.#show({ headline: "", findings: [] });
+    if (state.sourceId !== previous.sourceId) this.#show({ headline: "Loading…", findings: [] });
     if (key !== getReadingKey(previous)) {
       // The call fails if the source was closed meanwhile, and another update then follows.
       const report = await this.#actions.call("getFindings").catch(() => undefined);

@@ -1,6 +1,6 @@
 import type { Actions } from "./actions.ts";
 import { byId, createElement } from "./dom.ts";
-import { getCurrentSource } from "./state.ts";
+import { getCurrentSource, getReadingKey } from "./state.ts";
 
 const METHODS = { summary: "getSummary", pods: "getPods" } as const;
 
@@ -8,8 +8,10 @@ const METHODS = { summary: "getSummary", pods: "getPods" } as const;
 export function setUpReportTabs(actions: Actions): void {
   actions.store.subscribe(async (state, previous) => {
     const { tab } = state;
-    if (state.sourceId !== previous.sourceId) {
-      for (const name of Object.keys(METHODS)) byId(`panel-${name}`).replaceChildren();
+    if (getReadingKey(state) !== getReadingKey(previous)) {
+      for (const name of Object.keys(METHODS)) {
+        byId(`panel-${name}`).replaceChildren(createElement("pre", {}, "Loading…"));
+      }
     }
     const progress = getCurrentSource(state)?.progress;
     if (!progress || (tab !== "summary" && tab !== "pods")) return;
