@@ -27,6 +27,7 @@ import { eventually } from "../../interop/eventually.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";
+import { metadataLog, registerBroker } from "../cli/pod_fixtures.ts";
 import { runCli, splitLines } from "../cli/run_cli.ts";
 import {
   createErrorCapture,
@@ -727,6 +728,37 @@ it("The pods report includes a response that is decoded only at the end of the f
     pcapFile(packets.filter((it) => !Buffer.from(it.data).includes(first))),
   );
   expect((await session.getPods()).join()).toContain("1 broker");
+});
+
+describe("The pods report of a damaged metadata log", () => {
+  const batches = ["old", "middle", "new"].map((pod, offset) => {
+    const batch = metadataLog(registerBroker(1, pod));
+    batch[7] = offset; // The checksum does not cover the base offset.
+    return batch;
+  });
+  const log = concat(...batches);
+  const readReport = async (bytes: Uint8Array) =>
+    (await (await openSession(bytes)).getPods()).join("\n");
+
+  it("says that the last registration is cut off", async () => {
+    expect(await readReport(log.subarray(0, -5)))
+      .toMatch(/^middle +1 .*may be incomplete.*ends with an incomplete batch/ms);
+  });
+
+  it("has what follows a corrupt batch, and the place of that batch", async () => {
+    const start = batches[0]!.length;
+    for (const at of [start + 16, start + 70]) {
+      const report = await readReport(log.slice().fill(0x7f, at, at + 1));
+      expect(report).toMatch(/^new +1 .*may be incomplete/ms);
+      expect(report).toContain(`batch at byte ${start}`);
+    }
+  });
+
+  it("names a registration that cannot be decoded", async () => {
+    const records = [{ value: Uint8Array.of(1, 0, 1, 0), timestamp: 0n }];
+    expect(await readReport(concat(log, await encodeBatch({ baseOffset: 3n, records }))))
+      .toMatch(/^new +1 .*record at offset 3 /ms);
+  });
 });
 
 it("A gzipped file without contents gets a message", async () => {

@@ -1,11 +1,11 @@
 // The Pods tab, which shows the report of `kafka-wire pods`.
 
 import { formatOmitted } from "../../../analysis/text/strings.ts";
+import { Unread } from "../../../analysis/traffic/unread.ts";
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import { describePods } from "../../../proposals/pods/describe.ts";
-import { registry } from "../../../protocol/catalog/registry.ts";
-import { readSegment } from "../../../protocol/records/mod.ts";
+import type { SegmentEvent } from "../../../protocol/records/mod.ts";
 import {
   ClusterCollector,
   describesCluster,
@@ -14,16 +14,10 @@ import {
 import { formatClusterHeading, formatPodTable } from "../../cli/pods/format.ts";
 import { readClusterFromLog } from "../../cli/pods/metadata_log.ts";
 import type { ReadOptions } from "../protocol.ts";
-import {
-  decodeSource,
-  decompressors,
-  readChunks,
-  type ReadListener,
-  type Source,
-  Stopped,
-} from "./source.ts";
+import { decodeSource, type ReadListener, type Source, Stopped } from "./source.ts";
 
 const MAX_NOTES = 10;
+const INCOMPLETE = "The result may be incomplete.";
 
 interface Broker {
   readonly pod?: unknown;
@@ -47,10 +41,17 @@ export async function readPodsReport(
   onRead: ReadListener,
 ): Promise<string[]> {
   if (isMetadataLog) {
-    const chunks = readChunks(new Blob([source]), onRead);
-    const events = readSegment(chunks, { decompressors, registry, topic: METADATA_TOPIC });
+    // Nothing but brokers and partitions is shown, so nothing needs a mask.
+    const events = decodeSource(
+      source,
+      { ...options, topic: METADATA_TOPIC, redact: false },
+      onRead,
+    );
     const notes: string[] = [];
-    const { brokers, topics } = await readClusterFromLog(events, (_, it) => notes.push(`${it}.`));
+    const { brokers, topics } = await readClusterFromLog(
+      skipDamage(readUntilStopped(events), (problem) => notes.push(`${INCOMPLETE}\n${problem}.`)),
+      (_, text) => notes.push(`${text}.`),
+    );
     return formatClusters([{ clusterId: null, brokers, topics }], [
       ...notes.slice(0, MAX_NOTES),
       ...formatOmitted(notes.length - MAX_NOTES, "warning"),
@@ -59,13 +60,34 @@ export async function readPodsReport(
   const collector = new ClusterCollector();
   const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;
   const events = decodeSource(source, scanOptions, onRead);
+  for await (const event of readUntilStopped(events)) collector.addEvent(event);
+  const notes = [...collector.explainRegistrations(), ...collector.explain(events.statistics)];
+  return formatClusters(collector.read(), notes);
+}
+
+async function* readUntilStopped(
+  events: AsyncIterable<CaptureEvent>,
+): AsyncGenerator<CaptureEvent> {
   try {
-    for await (const event of events) collector.addEvent(event);
+    yield* events;
   } catch (error) {
     if (!(error instanceof Stopped)) throw error;
   }
-  const notes = [...collector.explainRegistrations(), ...collector.explain(events.statistics)];
-  return formatClusters(collector.read(), notes);
+}
+
+/** Yields the intact batches and records of an unmasked log, and reports the rest. */
+async function* skipDamage(
+  events: AsyncIterable<CaptureEvent>,
+  report: (problem: string) => void,
+): AsyncGenerator<SegmentEvent> {
+  const unread = new Unread();
+  for await (const event of events) {
+    if (event.kind === "warning" && unread.add(event)) report(event.text);
+    if (event.kind !== "batch" && event.kind !== "record") continue;
+    if (event.issues.length === 0) yield event as SegmentEvent;
+    else if (event.kind === "batch") report(event.issues[0]!.what);
+    else report(`The record at offset ${event.offset} cannot be decoded`);
+  }
 }
 
 function formatClusters(clusters: readonly KnownCluster[], notes: readonly string[]): string[] {
