@@ -105,7 +105,7 @@ function formatTotals(summary: CaptureSummary): string[] {
   }
   if (summary.corruptBatches > 0) {
     const count = formatCount(summary.corruptBatches, "corrupt record batch", "es");
-    lines.push([`${count} (see --filter malformed)`]);
+    lines.push([`${count} (see the filter "malformed")`]);
   }
   return lines.filter((parts) => parts.length > 0).map((parts) => parts.join(", "));
 }

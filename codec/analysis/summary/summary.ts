@@ -274,9 +274,10 @@ export class Summary {
     for (const { batches } of frame.records ?? []) this.#batches += batches.length;
   }
 
-  #addLogBatch({ id, count, issues }: LogBatchEvent): void {
+  #addLogBatch(batch: LogBatchEvent): void {
+    const { id, count, issues } = batch;
     this.#batches++;
-    if (count !== null) this.#records += count;
+    if (count !== null && findDefects(batch).length === 0) this.#records += count;
     else if (issues.length > 0) this.#hasUncountedRecords = true;
     else this.#legacyBatch = id;
   }

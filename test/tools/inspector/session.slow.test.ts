@@ -701,6 +701,27 @@ describe("Descriptions", () => {
 });
 
 describe("a corrupt batch in the inspector", () => {
+  it("has its place in the segment and one count, which the summary leaves out", async () => {
+    const records = Array.from({ length: 40 }, () => ({ value: utf8("a"), timestamp: 0n }));
+    const batches = await Promise.all(
+      [0n, 40n, 80n].map((baseOffset) => encodeBatch({ baseOffset, records })),
+    );
+    batches[1]!.fill(0xff, 70, 71);
+    const session = await openSession(concat(...batches));
+    const [row] = listRows(session, { isErrorsOnly: true });
+    const { notices, roots } = await session.selectEvent(row!.id);
+    const problem = expect.stringContaining(`batch at byte ${batches[0]!.length},`);
+    expect(notices).toMatchObject([{ text: problem }]);
+    expect(session.getChildren(roots[0]!.id).at(-1))
+      .toMatchObject({ label: "records", value: problem });
+    expect(row!.notes).toMatch(/^40 records; ✗/);
+    expect(roots[0]!.value).toBe("offsets 40 to 79, 40 records");
+    expect(session.getSummary().slice(0, 2)).toEqual([
+      "3 record batches, at least 80 records",
+      '1 corrupt record batch (see the filter "malformed")',
+    ]);
+  });
+
   it("makes its message an error, which the filter finds", async () => {
     const session = await openSession(readCapture("incidents/corrupt-batch.pcap.gz"));
     const errors = listRows(session, { isErrorsOnly: true })

@@ -271,9 +271,13 @@ function describeLogEvent(
   const logOffset = index.columns.logOffset.get(row);
   const isRecord = row !== batchRow;
   const record = isRecord && records.find(({ offset }) => Number(offset) === logOffset);
+  const isUnread = records.length === 0 && batch.issues.length > 0;
   const tree = new LazyTree([
     ...record ? [createRecordNode("record", record)] : [],
-    createBatchNode("batch", batch, records, { start: 0, end: bytes.length }),
+    createBatchNode("batch", batch, isUnread ? undefined : records, {
+      start: 0,
+      end: bytes.length,
+    }),
   ]);
   const headerSize = getBatchHeaderSize(batch);
   const annotations: ByteAnnotations = {

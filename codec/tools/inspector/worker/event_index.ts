@@ -102,7 +102,7 @@ class Columns {
   readonly errorCode = new Int32Column();
   /** The topics of a frame or, if it has errors for topics, those topics. */
   readonly topics = new DictionaryColumn<readonly string[]>([], MAX_TOPIC_LIST_CHARACTERS);
-  /** The errors and contents of a frame, as the CLI prints them. */
+  /** The errors and contents of a frame, as the CLI prints them, or a line for each issue of a batch. */
   readonly notes = new TextColumn();
   /** The number of records in a batch. */
   readonly recordCount = new Int32Column();
@@ -330,6 +330,7 @@ export class EventIndex {
     columns.recordCount.set(row, event.count ?? 0);
     columns.name.set(row, event.codec);
     columns.hasIssues.set(row, event.issues.length > 0);
+    columns.notes.set(row, event.issues.map(({ what }) => what).join("\n"));
     columns.isControlBatch.set(row, event.isControl);
   }
 

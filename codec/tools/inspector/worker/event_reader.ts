@@ -129,7 +129,10 @@ export class EventReader {
     }
     if (!batch) return undefined;
     const shown = this.#redact ? bytes.slice().fill(ASTERISK, getBatchHeaderSize(batch)) : bytes;
-    return { batch, records, bytes: shown };
+    // Decoded alone, the batch is at byte 0. The index has the issues with its place in the file.
+    const texts = this.#index.columns.notes.get(row).split("\n");
+    const issues = batch.issues.map((issue, i) => ({ ...issue, what: texts[i] || issue.what }));
+    return { batch: { ...batch, issues }, records, bytes: shown };
   }
 
   /** Returns the bytes of a row up to the first missing one. They are not redacted. */
