@@ -134,6 +134,23 @@ describe("A file of the wrong kind", () => {
   }
 });
 
+describe("A file in a partition's directory", () => {
+  async function open(name: string, bytes: Uint8Array, options: Partial<ReadOptions> = {}) {
+    let progress: Progress | undefined;
+    const session = new Session({ ...OPTIONS, ...options }, (latest) => progress = latest);
+    await session.read(new File([new Uint8Array(bytes)], name));
+    return { session, rows: listRows(session), error: progress!.error };
+  }
+
+  for (const [extension, what] of [["timeindex", "time index"], ["snapshot", "producer state"]]) {
+    it(`is refused if it is a .${extension}`, async () => {
+      const entry = Uint8Array.of(0, 0, 1, 0x99, 0x10, 0x20, 0x30, 0x40, 0, 0, 0, 9);
+      const { rows, error } = await open(`00000000000000000000.${extension}`, entry);
+      expect([rows, error]).toEqual([[], expect.stringContaining(`It is a ${what}`)]);
+    });
+  }
+});
+
 describe("Pasted bytes with a mistake", () => {
   it("get an error that starts with the problem, and blames no byte, if nothing fits", async () => {
     const { error } = await show("fe dc ba 98 76 54 32 10 fe dc ba 98");

@@ -21,6 +21,7 @@ import { parseMessageName } from "../../../capture/identify/identify_bytes.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
+import { identifyLogFile } from "../../../protocol/records/log_file.ts";
 import { MIN_PERIOD_SECONDS, TABS } from "../protocol.ts";
 import type {
   AnnotatedByte,
@@ -143,6 +144,10 @@ export class Session implements SessionApi {
   async read(data: Source, keyLogs: readonly Blob[] = []): Promise<void> {
     const fileName = data instanceof File ? data.name : "FILE";
     try {
+      const logFile = identifyLogFile(fileName);
+      if (logFile && !logFile.hasRecords) {
+        throw new Error(`It is ${logFile.what}. Open a .log or .checkpoint file instead.`);
+      }
       this.#totalBytes = getSourceSize(data);
       if (this.#totalBytes === 0) throw new Error("The file is empty.");
       this.#source = await loadSource(data, this.#onRead, (problem) => this.#error = problem);
