@@ -3,6 +3,7 @@
 import { BatchFinder, isPlausibleV2 } from "../protocol/records/batch_finder.ts";
 import { concatBytes } from "../protocol/records/concat_bytes.ts";
 import {
+  LOG_OVERHEAD,
   MAGIC_END,
   MAGIC_OFFSET,
   MIN_LENGTHS,
@@ -101,20 +102,23 @@ export function isKindEvident(first: Uint8Array): boolean {
  */
 function startsWithBatch(first: Uint8Array): boolean {
   const magic = first[MAGIC_OFFSET];
-  if (magic === undefined || !(magic in MIN_LENGTHS)) return false;
+  if (magic === undefined) return false;
   const view = toDataView(first);
   const [offset, length] = [view.getBigInt64(0), view.getInt32(8)];
   if (offset < 0n || length < MIN_LENGTHS[0]!) return false;
 
   const isLikelyStart = offset < MAX_LIKELY_OFFSET && length <= MAX_FRAME_BYTES;
-  if (isLikelyStart && (magic === 2 || first[MAGIC_END]! <= MAX_LEGACY_ATTRIBUTES)) return true;
-  if (magic === 2 && first.length >= V2_HEADER_SIZE && isPlausibleV2(view, 0)) {
+  const isLegacy = magic in MIN_LENGTHS && first[MAGIC_END]! <= MAX_LEGACY_ATTRIBUTES;
+  if (isLikelyStart && (magic === 2 || isLegacy)) return true;
+  if ((isLikelyStart || magic === 2) && first.length >= V2_HEADER_SIZE && isPlausibleV2(view, 0)) {
     const time = Number(view.getBigInt64(MAX_TIMESTAMP_OFFSET));
     if (time >= Date.UTC(2010) && time <= Date.UTC(2100)) return true;
   }
   const finder = new BatchFinder(MAX_FRAME_BYTES);
   finder.observeMagic(magic);
-  return finder.findBatch(first, 0) >= 0;
+  const next = finder.findBatch(first, 0);
+  // Messages contain batches too, so either the magic byte or the length has to fit.
+  return magic in MIN_LENGTHS ? next >= 0 : next === LOG_OVERHEAD + length;
 }
 
 /** Checks for a response header, and for another size prefix if the sample continues after it. */

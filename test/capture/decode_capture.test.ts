@@ -190,7 +190,7 @@ describe("decodeCapture with log segments", () => {
     // The first batch is too large for its checksum or its successor to be seen in advance.
     const records = [{ timestamp: 1_700_000_000_000n, value: new Uint8Array(5_000) }];
     const log = concat(encodePlainBatch({ records }), createLogBatch(1n, "b"));
-    for (const at of [0, 8, 17, 21, 23, 57]) {
+    for (const at of [0, 8, 16, 17, 21, 23, 57]) {
       const damaged = log.slice().fill(0x7f, at, at + 1);
       expect((await describeCapture(damaged)).join()).toMatch(/batch 1,\d+ record 1$/);
     }
@@ -200,6 +200,17 @@ describe("decodeCapture with log segments", () => {
     const log = concat(createLogBatch(0n, "a"), createLogBatch(1n, "b"));
     log.fill(0x7f, 0, 16).fill(0x7f, 17, 61);
     expect((await describeCapture(log)).join()).toMatch(/batch 1,\d+ record 1$/);
+  });
+
+  it("recognises a segment with a bad magic byte by the batch that its length leads to", async () => {
+    const log = concat(createLogBatch(0n, "a"), createLogBatch(1n, "b")).fill(0x7f, 16, 17);
+    expect((await describeCapture(log)).join()).toMatch(/batch 1,\d+ record 1$/);
+  });
+
+  it("does not take other bytes for a segment because they contain a batch", () => {
+    // The body of a Fetch response starts like an offset and a length.
+    const start = fromHex("00000000 0000 00000000 02 77777777777777777777777777777777");
+    expect(isLogFile(concat(start, createLogBatch(0n, "a")))).toBe(false);
   });
 
   it("does not take the start of a file in another format for a segment", () => {

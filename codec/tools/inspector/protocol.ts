@@ -18,6 +18,8 @@ export interface ReadOptions {
   readonly limits?: CaptureLimits;
   /** The message that the bytes are, such as `MetadataResponse:12`. Each source has its own. */
   readonly as?: string | undefined;
+  /** Skips the detection of the format. The worker sets it from the file's name or from `topic`. */
+  readonly isLog?: boolean;
 }
 
 /** A part of a capture, in seconds from the first packet. */

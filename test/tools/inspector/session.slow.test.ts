@@ -149,6 +149,37 @@ describe("A file in a partition's directory", () => {
       expect([rows, error]).toEqual([[], expect.stringContaining(`It is a ${what}`)]);
     });
   }
+
+  for (
+    const [name, options] of [
+      ["00000000000000000000.log", {}],
+      ["copy", { topic: "application" }],
+    ] as const
+  ) {
+    it(`is a segment despite a destroyed start, as ${name} with ${JSON.stringify(options)}`, async () => {
+      const intact = await open(name, SEGMENT, options);
+      const damaged = concat(new Uint8Array(5_000).fill(0xff), SEGMENT);
+      const { session, rows, error } = await open(name, damaged, options);
+      expect([error, rows[0]!.kind, rows.length])
+        .toEqual([undefined, "warning", intact.rows.length + 1]);
+      expect((await session.selectEvent(rows[1]!.id)).fileOffset).toBe(5_000);
+    });
+  }
+
+  it("is still a capture if a topic is chosen for log segments", async () => {
+    const capture = readCapture("broker-4.4/describe.pcap");
+    expect((await open("a", capture, { topic: "application" })).rows)
+      .toEqual((await open("a", capture)).rows);
+  });
+
+  it("has the details of a batch that would not be recognised alone", async () => {
+    const batch = await encodeBatch({ records: [{ value: utf8("a"), timestamp: 0n }] });
+    const { session, rows } = await open(
+      "a",
+      concat(batch, batch.slice().fill(0x7f, 0, 1).fill(0xff, 65, 66)),
+    );
+    expect((await session.selectEvent(rows.at(-1)!.id)).fileOffset).toBe(batch.length);
+  });
 });
 
 describe("Pasted bytes with a mistake", () => {

@@ -2,7 +2,6 @@
 // so they are redacted by the same code as the output of the CLI.
 
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
-import { decodeCapture } from "../../../capture/decode_capture.ts";
 import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../capture/event.ts";
 import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
 import { openBatches } from "../../../capture/kafka/record_sets.ts";
@@ -20,7 +19,7 @@ import { toDataView } from "../../../protocol/wire/bytes.ts";
 import { getBatchHeaderSize } from "./batch_tree.ts";
 import { ABSENT } from "./columns.ts";
 import type { EventIndex } from "./event_index.ts";
-import { decompressors, readBytes, type Source } from "./source.ts";
+import { decodeLog, decompressors, readBytes, type Source } from "./source.ts";
 
 /** A decoded frame. Its bytes are redacted unless redaction is off. */
 export interface DecodedFrame {
@@ -123,7 +122,7 @@ export class EventReader {
     const records: LogRecordEvent[] = [];
     // One batch may not be enough to recognise the metadata log, whose secrets must stay masked.
     const topic = this.#index.isMetadataLog && { topic: METADATA_TOPIC };
-    for await (const event of decodeCapture(bytes, registry, { ...this.#options, ...topic })) {
+    for await (const event of decodeLog(bytes, { ...this.#options, ...topic })) {
       if (event.kind === "batch") batch ??= event;
       if (event.kind === "record") records.push(event);
     }

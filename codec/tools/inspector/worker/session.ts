@@ -62,6 +62,7 @@ import {
   getSourceSize,
   isPastedBytes,
   loadSource,
+  mayBeLog,
   readChunks,
   type ReadListener,
   type Source,
@@ -151,6 +152,9 @@ export class Session implements SessionApi {
       this.#totalBytes = getSourceSize(data);
       if (this.#totalBytes === 0) throw new Error("The file is empty.");
       this.#source = await loadSource(data, this.#onRead, (problem) => this.#error = problem);
+      const { topic, as } = this.#options;
+      const isCalledLog = as === undefined && (logFile !== undefined || topic !== undefined);
+      this.#options = { ...this.#options, isLog: isCalledLog && await mayBeLog(this.#source) };
       this.#isPastedBytes = isPastedBytes(this.#source);
       for (const keyLog of keyLogs) await this.#addKeyLog(keyLog);
       if (this.#state === "reading") await this.#buildIndex(fileName);

@@ -2,10 +2,11 @@
 
 import { Decompress } from "fzstd";
 import { DAMAGED } from "../../../analysis/summary/skipped.ts";
-import type { CaptureReading } from "../../../capture/decode_capture.ts";
+import { type CaptureReading, SourceDecoder } from "../../../capture/decode_capture.ts";
 import { decodeInput } from "../../../capture/identify/decode_input.ts";
 import { tryDecode } from "../../../capture/kafka/header.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
+import { isKindEvident, SNIFF_BYTES } from "../../../capture/source.ts";
 import {
   decodeTextFile,
   isOneDirection,
@@ -14,6 +15,7 @@ import {
 } from "../../../capture/text/read_text.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { createZstdDecompressor } from "../../../protocol/records/compression/zstd.ts";
+import type { ByteSource } from "../../../protocol/records/mod.ts";
 import type { ReadOptions } from "../protocol.ts";
 import { BlobBuilder } from "./blob_builder.ts";
 import { nobleCrypto } from "./tls.ts";
@@ -66,6 +68,17 @@ export async function loadSource(
   return looksLikeText(start) ? decodeTextFile(await readBytes(source, 0, source.size)) : source;
 }
 
+/** Returns whether a source can be a log segment, however damaged its start is. */
+export async function mayBeLog(source: Source): Promise<boolean> {
+  return typeof source !== "string" && !isKindEvident(await readBytes(source, 0, SNIFF_BYTES));
+}
+
+/** Decodes bytes as a log segment, whatever they start with. */
+export function decodeLog(bytes: ByteSource, options: CaptureOptions): CaptureReading {
+  const decoder = new SourceDecoder(registry, { ...options, decompressors });
+  return decoder.createReading(decoder.decodeLogs([bytes]));
+}
+
 /** Ends a decoding that was stopped. An early end of the input would look like a truncated file. */
 export class Stopped extends Error {}
 
@@ -76,16 +89,18 @@ export class Stopped extends Error {}
  */
 export function decodeSource(
   source: Source,
-  options: CaptureOptions & Pick<ReadOptions, "as">,
+  { as, isLog, ...options }: CaptureOptions & Pick<ReadOptions, "as" | "isLog">,
   onRead: ReadListener,
 ): CaptureReading {
   const input = typeof source === "string" ? source : readChunks(source, (bytesRead) => {
     if (onRead(bytesRead) || bytesRead === source.size) return true;
     throw new Stopped();
   });
+  if (isLog && typeof input !== "string") return decodeLog(input, options);
   return decodeInput(input, registry, {
     records: "batches",
     ...options,
+    as,
     asLabel: AS_LABEL,
     decompressors,
     tlsCrypto: nobleCrypto,
