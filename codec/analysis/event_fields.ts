@@ -1,5 +1,6 @@
 // Finds errors, topics, partitions and groups in a decoded message of any API, by field name.
 
+import type { BatchLocation } from "../capture/defects.ts";
 import type {
   CaptureEvent,
   Direction,
@@ -225,6 +226,13 @@ export function findErrors(event: CaptureEvent): ResponseError[] {
 /** Returns the topic that a struct describes: its name if that is known, and otherwise its ID. */
 export function getTopic(event: CaptureEvent, struct: Struct, parent: string): string | undefined {
   return getTopicName(struct, parent) ?? resolveTopicId(event, getTopicId(struct));
+}
+
+/** Returns the name of a record set's topic if that is known, and otherwise its ID. */
+export function getTopicNameOrId(
+  set: Pick<BatchLocation, "topic" | "topicId">,
+): string | undefined {
+  return set.topic ?? set.topicId;
 }
 
 function resolveTopicId(event: CaptureEvent, id: string | undefined): string | undefined {

@@ -6,7 +6,7 @@
 import { type BatchLocation, type Defect, findDefects } from "../../../capture/defects.ts";
 import type { Direction } from "../../../capture/event.ts";
 import { toArgument } from "../../../platform/shell.ts";
-import type { FrameEvent } from "../../event_fields.ts";
+import { type FrameEvent, getTopicNameOrId } from "../../event_fields.ts";
 import { nameCorruptBatch } from "../../text/records.ts";
 import { quoteName } from "../../text/strings.ts";
 import type { Response } from "../../traffic/connections.ts";
@@ -112,7 +112,7 @@ export class InvalidData extends Rule {
   #listEffects({ batch = {}, lastOffset, evidence }: Observation): Link[] {
     const { offsets, topicIds } = this.traffic;
     const log = offsets.findLog(
-      topicIds.resolve(batch.topic ?? batch.topicId ?? ""),
+      topicIds.resolve(getTopicNameOrId(batch) ?? ""),
       batch.partition ?? -1,
     );
     const clients = [...evidence.connections].map(({ clientKey }) => clientKey);

@@ -40,7 +40,9 @@ export function parseSearch(text: string): string[] | undefined {
 export function filterIndex(index: EventIndex, expression: string): number[] | undefined {
   const words = parseSearch(expression);
   if (words) return searchIndex(index, words);
-  const filter = parseFilter(expression, { statistics: { start: index.startTime } });
+  const filter = parseFilter(expression, {
+    statistics: index.startTime && { start: index.startTime },
+  });
   let needsFile = false;
   // Every frame inherits from this object, which notices when the filter reads what is missing.
   const unindexed = {};

@@ -469,7 +469,8 @@ export class Session implements SessionApi {
       return run.state === "running";
     };
     try {
-      const filter = parseFilter(expression, { statistics: { start: this.#index.startTime } });
+      const start = this.#index.startTime;
+      const filter = parseFilter(expression, { statistics: start && { start } });
       const records = chooseFilterDepth(expression);
       const options = { ...this.#options, keepRaw: "on-error", records } as const;
       const hints = new FilterHints(expression);
