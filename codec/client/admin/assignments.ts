@@ -7,8 +7,8 @@ import type { GroupListing } from "./types.ts";
 
 /**
  * Returns the assigned partitions of the groups that the broker `node` has listed, by group ID. A
- * group is missing if they could not be read. Only classic and consumer groups have any, because the
- * offsets of a share group already cover its assignment.
+ * group is missing if they could not be read, as for a streams group. A share group has none here,
+ * because its offsets already cover its assignment.
  */
 export async function findAssignments(
   caller: Caller,
@@ -18,14 +18,15 @@ export async function findAssignments(
   const found = new Map<string, TopicPartition[]>();
   const ids = { classic: [] as string[], consumer: [] as string[] };
   for (const { groupId, type, state } of groups) {
-    if (state !== "Empty" && (type === "classic" || type === "consumer")) ids[type].push(groupId);
-    else found.set(groupId, []);
+    if (state === "Empty" || type === "share") found.set(groupId, []);
+    else if (type === "classic" || type === "consumer") ids[type].push(groupId);
   }
   const readClassic = async () => {
     const response = await caller.call(DescribeGroups, { groups: ids.classic }, { node });
-    for (const { groupId, errorCode, protocolType, members } of response.groups) {
-      const lists = (protocolType === "consumer" ? members : [])
-        .map(({ memberAssignment }) => listAssigned(memberAssignment));
+    for (const { groupId, errorCode, protocolType, groupState, members } of response.groups) {
+      // During a rebalance, the coordinator leaves the assignments out.
+      const isReadable = protocolType === "consumer" && groupState === "Stable";
+      const lists = members.map((it) => isReadable ? listAssigned(it.memberAssignment) : undefined);
       if (!errorCode && lists.every((it) => it !== undefined)) found.set(groupId, lists.flat());
     }
   };

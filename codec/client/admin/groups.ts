@@ -181,8 +181,8 @@ async function describeClassicGroup(caller: Caller, groupId: string): Promise<Gr
   // protocol, such as Kafka Connect, have their own formats.
   const isConsumer = group.protocolType === "consumer";
   const members = group.members.map((member): Member => {
-    const topics = isConsumer ? listSubscribed(member.memberMetadata) : [];
-    const partitions = isConsumer ? listAssigned(member.memberAssignment) : [];
+    const topics = isConsumer ? listSubscribed(member.memberMetadata) : undefined;
+    const partitions = isConsumer ? listAssigned(member.memberAssignment) : undefined;
     const read = {
       ...member,
       host: member.clientHost,

@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connectAdmin, connectConsumer, ErrorCode } from "kafka-wire";
 import { DescribeGroupsServer } from "kafka-wire/messages/describe-groups";
+import { ListGroupsServer } from "kafka-wire/messages/list-groups";
 import { startCluster } from "kafka-wire/testing";
 import { runCli, splitLines } from "./run_cli.ts";
 
@@ -242,4 +243,29 @@ describe("kafka-wire groups", () => {
       "With an unreadable subscription or assignment: a on h",
     ]);
   });
+
+  for (
+    const [groupType, protocolType, groupState] of [
+      ["streams", "streams", "Stable"],
+      ["classic", "custom", "Stable"],
+      ["classic", "consumer", "PreparingRebalance"],
+    ] as const
+  ) {
+    it(`has no total for a ${groupType} group of type ${protocolType} in ${groupState}`, async () => {
+      const { cluster, print, commit } = await setUp();
+      await commit("billing");
+      const group = { groupId: "billing", groupType, protocolType, groupState, protocolData: "" };
+      const bytes = { memberMetadata: new Uint8Array(), memberAssignment: new Uint8Array() };
+      const members = [{ memberId: "a", clientId: "a", clientHost: "/h", ...bytes }];
+      for (const broker of cluster.brokers) {
+        broker.on(ListGroupsServer, (request, context) => ({
+          groups: context.next(request)!.groups.map(() => group),
+        }));
+        broker.on(DescribeGroupsServer, () => ({ groups: [{ ...group, members }] }));
+      }
+      expect((await print("groups"))[1]).toMatch(/ \? +unknown assignments$/);
+      if (groupType === "streams") return;
+      expect((await print("groups billing"))[0]).toContain("with unknown assignments");
+    });
+  }
 });
