@@ -10,14 +10,19 @@ const LINE_END = /\r\n?|\n/g;
 /**
  * Parses JSON with comments, the format of Kafka's schemas, and records the line of each value.
  *
- * The last of several equal keys wins. Members are stored in a `Map`, so `__proto__` is not
- * special.
+ * Members are stored in a `Map`, so `__proto__` is not special.
  *
  * @param file The path of the file, for error messages.
- * @throws {SchemaError} If `text` is not exactly one JSON object.
+ * @throws {SchemaError} If `text` is not exactly one JSON object, or an object has a key twice.
  */
 export function parseJson(file: string, text: string): JsonObject {
   const reader = new JsonReader(file, text.replace(STRING_OR_COMMENT, blankComment));
+  if (reader.peek() !== "object") throw toSchemaError(file, text, reader.unexpected("an object"));
+  return readText(file, text, reader) as JsonObject;
+}
+
+/** Reads the only value of `text`. */
+function readText(file: string, text: string, reader: JsonReader): JsonValue {
   const lineEnds = Array.from(text.matchAll(LINE_END), ({ index }) => index);
   let lastLine = 1;
 
@@ -33,9 +38,13 @@ export function parseJson(file: string, text: string): JsonObject {
     switch (kind) {
       case "object": {
         const members = new Map<string, JsonMember>();
-        reader.readObject((key, at) =>
-          members.set(key, { line: findLine(at), value: readValue() })
-        );
+        reader.readObject((key, at) => {
+          // Kafka takes the last value, which would silently drop a mark such as a secret's path.
+          if (members.has(key)) {
+            throw reader.error(at, { problem: `the key ${quote(key)} appears twice` });
+          }
+          members.set(key, { line: findLine(at), value: readValue() });
+        });
         return { kind, line, members };
       }
       case "array": {
@@ -57,28 +66,22 @@ export function parseJson(file: string, text: string): JsonObject {
   }
 
   try {
-    if (reader.peek() !== "object") throw reader.unexpected("an object");
-    const object = readValue() as JsonObject;
+    const value = readValue();
     reader.expectEnd();
-    return object;
+    return value;
   } catch (error) {
     throw error instanceof DecodeError ? toSchemaError(file, text, error) : error;
   }
 }
 
 /**
- * Parses one of the tables in `schemas`, which are plain JSON. It checks only the syntax.
+ * Parses one of the tables in `schemas`, which are plain JSON. It checks only the syntax, and
+ * that no object has a key twice.
  *
  * @throws {SchemaError} With the file and line, which an error of `JSON.parse` would lack.
  */
 export function parseTable<T>(file: string, text: string): T {
-  const reader = new JsonReader(file, text);
-  try {
-    reader.skipValue();
-    reader.expectEnd();
-  } catch (error) {
-    throw error instanceof DecodeError ? toSchemaError(file, text, error) : error;
-  }
+  readText(file, text, new JsonReader(file, text));
   return JSON.parse(text);
 }
 

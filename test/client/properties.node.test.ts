@@ -396,6 +396,7 @@ describe("the properties of producers and consumers", () => {
     expect(read("max.api.versions=JoinGroup:5, Fetch : 11", "check.crcs=false"))
       .toMatchObject({ maxApiVersions: { JoinGroup: 5, Fetch: 11 }, checkCrcs: false });
     expect(read("max.api.versions=")).toMatchObject({ maxApiVersions: {} });
+    expect(() => read("max.api.versions=Fetch:11,Fetch:12")).toThrow("Fetch appears twice");
     expect(() => read("max.api.versions=JoinGroup=5")).toThrow("a list such as JoinGroup:5");
     expect(() => read("max.api.versions=JoinGruop:5"))
       .toThrow('Did you mean "max.api.versions.JoinGroup"?');
