@@ -239,6 +239,21 @@ describe("a properties file as people save it", () => {
     expect(() => read(first, "ssl.key.password=>secret", SSL)).not.toThrow();
   });
 
+  it("is rejected if a comment in broker.redirector would hide the next line", () => {
+    const [first, last] = ["broker.redirector=b1 => localhost:1;\\", "  b3 => localhost:3"];
+    for (const line of ["  # b2 => localhost:2;\\", "  b2 => localhost:2; # Old\\"]) {
+      expectRejection(() => read(first, line, last), "line 2 has a comment");
+    }
+    for (const line of ["  b2 => localhost:2 # Old\\n\\", '  b2 => reject "see #2";\\']) {
+      expect(read(first, line, last).redirector).toHaveProperty("rules.length", 3);
+    }
+    expect(read(first, "  # b2 => localhost:2;\\", "").redirector).toHaveProperty(
+      "rules.length",
+      1,
+    );
+    expect(read("client.id=a#\\", "#b")).toEqual({ clientId: "a##b" });
+  });
+
   it("may have indented lines with colons after a list of addresses", () => {
     expect(
       read(
