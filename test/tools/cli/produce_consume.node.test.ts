@@ -114,6 +114,8 @@ describe("kafka-wire produce", () => {
   it("refuses text whose lines end with CR alone, but not a value that contains a CR", async () => {
     const { produce, readValues } = await setUp();
     expect((await produce("--topic orders", "a\rb\r")).err).toMatch(/^Line 1: .*end with CR alone/);
+    const macRoman = Uint8Array.of(0x63, 0x8e, 0x0d, 0x62, 0x0d);
+    expect((await produce("--topic orders", macRoman)).err).toContain("end with CR alone");
     for (const input of ["a\rb\n", "\x08\rb"]) await produce("--topic orders", input);
     expect(await readValues()).toEqual(["a\rb", "\x08\rb"]);
   });

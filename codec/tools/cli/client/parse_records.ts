@@ -172,10 +172,10 @@ export async function* readLines(
   if (rest.length > 0) yield [rest];
 }
 
-/** A binary value may contain a CR too, but then has other control characters or is not UTF-8. */
+/** A binary value may contain a CR too, but then usually has other control characters. */
 function isTextWithCarriageReturns(bytes: Uint8Array): boolean {
-  const text = tryDecodeUtf8(bytes) ?? "";
-  return /\r[^\r]/.test(text) && !/(?![\t\r])[\p{Cc}\uFFFD]/u.test(text);
+  return bytes.some((byte, i) => bytes[i - 1] === CARRIAGE_RETURN && byte !== CARRIAGE_RETURN) &&
+    bytes.every((byte) => byte >= SPACE || byte === TAB || byte === CARRIAGE_RETURN);
 }
 
 /** @throws {CliError} If the line starts with the byte order mark of UTF-16. */
