@@ -149,7 +149,12 @@ export type ConnectionReport =
     /** The broker closed its side of the socket. */
     | { readonly type: "halfClosed" }
     /** The socket is closed. Set `code` if there was an error. */
-    | { readonly type: "peerClosed"; readonly code?: string | number | undefined }
+    | {
+      readonly type: "peerClosed";
+      readonly code?: string | number | undefined;
+      /** @internal Describes an exception because of which the driver gives up the socket. */
+      readonly exception?: string | undefined;
+    }
   );
 
 /** The input with the given `type`. */

@@ -73,10 +73,7 @@ export class Driver<Input, Event extends MachineEvent> {
     const { sasl, clock, socketConnectionSetupTimeoutMs, onTokenWarning } = config;
     this.#handleSasl = sasl && createSaslHandler({
       sasl,
-      onReport: (report) => {
-        this.handle(report as Input);
-        afterInput();
-      },
+      onReport: (report) => this.#report(report, report),
       onTokenWarning,
       socketConnectionSetupTimeoutMs,
       clock,
@@ -182,13 +179,24 @@ export class Driver<Input, Event extends MachineEvent> {
     }
   }
 
-  #report({ connection, attempt }: Action, report: Report): void {
+  /**
+   * Passes a report to the machine, and fails its connection if that throws. Reports come from
+   * promises and from a socket's event listeners, where an exception would end the process.
+   */
+  #report({ connection, attempt }: Pick<Action, "connection" | "attempt">, report: Report): void {
     // Each report is a new object, so we can add the two fields to it without making a copy.
     const input = report as { attempt?: number; connection?: string | undefined };
     input.attempt = attempt;
     input.connection = connection;
-    this.handle(input as Input);
-    this.#afterInput();
+    try {
+      this.handle(input as Input);
+      this.#afterInput();
+    } catch (error) {
+      const exception = `the client has thrown ${describeCallbackError(error)}`;
+      const cause = concealError(error);
+      this.handle({ type: "peerClosed", exception, cause, attempt, connection } as Input);
+      this.#afterInput();
+    }
   }
 
   async #redirect(action: Action & ActionOf<"redirect">): Promise<void> {

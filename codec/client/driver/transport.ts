@@ -179,22 +179,13 @@ export class Transport {
       const { readable } = this.#duplex!;
       const reader = readable.getReader();
       this.#reader = reader;
-      readDirectly(readable, (bytes) => this.#receive(bytes));
+      readDirectly(readable, (bytes) => this.#report({ type: "received", bytes }));
       for (let next; !(next = await reader.read()).done;) {
         if (!isBytes(next.value)) return this.#report({ type: "peerClosed", code: "NOT_BYTES" });
-        this.#receive(next.value);
+        this.#report({ type: "received", bytes: next.value });
       }
       this.#reportClosed();
     } catch (error) {
-      this.#reportClosed(error);
-    }
-  }
-
-  #receive(bytes: Uint8Array): void {
-    try {
-      this.#report({ type: "received", bytes });
-    } catch (error) {
-      // This can run in a socket's event listener, where an exception would end the process.
       this.#reportClosed(error);
     }
   }

@@ -173,6 +173,7 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
   if (/^(Type|Reference|Range|Syntax)Error$/.test(code)) {
     return "The dialer threw this error. Check its code.";
   }
+  if (code === "EXCEPTION") return "Check that kafka-wire supports this version of the runtime.";
   // Workers have one code for all failures of TLS, and no trust store that could be changed.
   if (code === "TLS_FAILED") {
     return "Check that the listener uses TLS, and has a valid certificate for this host from a public authority.";
