@@ -181,8 +181,10 @@ async function explainListener(
     const { detail, advice } = obstacle;
     return { kind: "unreachable-advertised-listener", severity: "error", title, detail, advice };
   }
-  // The address is right if a broker there has rejected the client, or is only slow.
-  if (obstacle.kind === "authentication-failure" || obstacle.kind === "unresponsive-broker") {
+  // The address is right if a broker there has rejected the client, is slow, or responds badly.
+  if (
+    ["authentication-failure", "unresponsive-broker", "malformed-message"].includes(obstacle.kind)
+  ) {
     return { kind: obstacle.kind, severity: "error", title, detail, advice: obstacle.advice };
   }
   const isDuplicate = isShared(node, nodes);

@@ -3,15 +3,17 @@
 import { fetchMetadata } from "../client/admin/metadata.ts";
 import { CHECK_REDIRECT } from "../client/cluster/wait_causes.ts";
 import type { BrokerClient, BrokerClientOptions } from "../client/cluster_client/broker_client.ts";
+import { findCommonVersion } from "../client/connection/calls.ts";
 import { findCertificateAdvice } from "../client/errors/advice.ts";
 import { toClientError } from "../client/errors/causes.ts";
 import { ClientError } from "../client/errors/client_error.ts";
 import { formatAddress } from "../client/machine/address.ts";
 import type { Endpoint } from "../client/redirect/decision.ts";
 import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
-import type { MetadataResponse } from "../protocol/messages/metadata.ts";
+import { Metadata, type MetadataResponse } from "../protocol/messages/metadata.ts";
 import { SaslHandshake } from "../protocol/messages/sasl-handshake.ts";
 import { OptionsError } from "../protocol/options/options_error.ts";
+import { DecodeError } from "../protocol/wire/mod.ts";
 import { ignoreFailure, isTimeout, type Problem, type Session } from "./session.ts";
 
 /** A broker that has responded to a Metadata request. */
@@ -51,8 +53,9 @@ export async function contact(
   const address = formatAddress(options);
   // The runtime's message for a certificate is more specific than its code, and lists its names.
   let certificateProblem = "";
+  let client: BrokerClient | undefined;
   try {
-    const client = await session.connect(options, (error) => {
+    client = await session.connect(options, (error) => {
       const { reason, message = "" } = Object(Object(error).cause);
       certificateProblem = reason ?? message;
     });
@@ -64,6 +67,7 @@ export async function contact(
       ? new ClientError(thrown.message, { reason: "DNS_FAILED", phase: "resolve" })
       : toClientError(thrown);
     return describeUnreachable(address, error) ??
+      describeUndecodable(address, error, client) ??
       describeOAuthFailure(session, address, error) ??
       describeRejection(address, error, certificateProblem) ??
       await findMismatch(session, options, error);
@@ -109,6 +113,27 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   if (phase !== "tcp" && phase !== "redirect") return undefined;
   const advice = "Check the address, and the firewalls, security groups and VPN on the way.";
   return { ...common, step: "tcp", state: "cannot be reached", advice };
+}
+
+/** Such a response has the right correlation ID, so the port and the security protocol are right. */
+function describeUndecodable(
+  address: string,
+  error: ClientError,
+  client: BrokerClient | undefined,
+): Obstacle | undefined {
+  // The connection's own errors name the version, but that of a body's decoder does not.
+  const isBody = client && error.cause instanceof DecodeError;
+  if (!isBody && error.code !== "DECODE") return undefined;
+  const remark = isBody ? `Metadata version ${findCommonVersion(Metadata, client.versions)}` : "";
+  return {
+    step: "login",
+    kind: "malformed-message",
+    address,
+    state: "sends a response that cannot be decoded",
+    detail: describeProblem(error, remark),
+    advice: "It may not implement that version. Try a lower one with max.api.versions, or with " +
+      "maxApiVersions in code.",
+  };
 }
 
 /** Describes either a failure to get an OAuth token, or a token that the broker has rejected. */

@@ -184,7 +184,8 @@ export class Session implements Caller {
     try {
       return await this.at(client).call(api, request);
     } catch (error) {
-      if (!(error instanceof ClientError)) throw error;
+      // A broker that sends a malformed header has not stopped responding.
+      if (!(error instanceof ClientError) || error.code === "DECODE") throw error;
       // Do not blame the broker at the deadline, when the request may have had too little time.
       if (this.remainingMs === 1) {
         throw new ClientError("the check has run out of time", { reason: "CALL_TIMEOUT" });

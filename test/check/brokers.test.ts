@@ -50,10 +50,35 @@ describe("checkCluster's bootstrap steps", () => {
     });
   }
 
+  for (const [part, rest] of [["header", []], ["body", [0]]] as const) {
+    const bytes = Uint8Array.of(0, 0, 0, 4 + rest.length, 0, 0, 0, 1, ...rest);
+    for (const nodeId of [1, 2]) {
+      scenario(
+        `name the version of Metadata if broker ${nodeId} cuts its ${part}`,
+        async (site) => {
+          site.cluster.broker(nodeId).injectFault({ kind: "garbage", api: "Metadata", bytes });
+          const { text, kinds } = await check(site, FIRST);
+          expect(kinds).toContain("error malformed-message");
+          expect(text).toMatch(
+            /cannot be decoded \|.*Metadata\w* v(ersion )?\d+.*max.api.versions/,
+          );
+        },
+      );
+    }
+  }
+
   scenario("stop at a name that does not resolve", async (site) => {
     const { text } = await check(site, FIRST, ({ dns }) => dns.set("broker-1", null));
     expect(text).toMatch(/^error broker-1:9092 has no DNS entry here \| Cannot resolve/);
   });
+
+  scenario("do not take a later malformed header for a broker that has stopped", async (site) => {
+    const bytes = Uint8Array.of(0, 0, 0, 4, 0, 0, 0, 3);
+    site.cluster.injectFault({ kind: "garbage", api: "FindCoordinator", bytes });
+    const { text, kinds } = await check(site, FIRST);
+    expect(text).toContain("invalid response to FindCoordinator version");
+    expect(kinds).not.toContain("error unresponsive-broker");
+  }, { brokers: 1 });
 
   scenario("only warn of a server that is down if another works", async (site) => {
     const bootstrapServers = "old:9092,broker-2:9092";

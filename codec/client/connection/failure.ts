@@ -1,6 +1,7 @@
 // Classifies failures: what each reason implies for the next attempt, and which reason a
 // platform's error code stands for.
 
+import { ApiKey } from "../../protocol/catalog/constants.ts";
 import type { FailureReason, FatalReason } from "../machine/failure.ts";
 import type { FailureDetail } from "./effects.ts";
 import type { InputOf } from "./inputs.ts";
@@ -192,6 +193,15 @@ export function closeFailure(
 
 export function protocolFailure(code: string, problem: string): Failure {
   return { reason: "PROTOCOL_ERROR", code, problem };
+}
+
+/** Returns the failure for a response that cannot be decoded. It names the version to cap. */
+export function decodeFailure(
+  { apiKey, apiVersion }: { readonly apiKey: number; readonly apiVersion: number },
+  detail: string,
+): Failure {
+  const [api = `API ${apiKey}`] = Object.entries(ApiKey).find(([, key]) => key === apiKey) ?? [];
+  return protocolFailure("DECODE", `invalid response to ${api} version ${apiVersion}: ${detail}`);
 }
 
 /** Returns the failure for a `fail` command, with which the application reports a bad response. */

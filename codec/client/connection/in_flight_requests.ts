@@ -9,7 +9,7 @@ import type { ClusterInfo } from "./address_selector.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { RequestFailureReason } from "./effects.ts";
 import type { ConnectionEngine } from "./engine.ts";
-import { type Failure, protocolFailure } from "./failure.ts";
+import { decodeFailure, type Failure, protocolFailure } from "./failure.ts";
 import type { SendCommand } from "./inputs.ts";
 import type { ConnectionSettings } from "./options.ts";
 
@@ -307,7 +307,7 @@ export class InFlightRequests {
         headerLength = measureFlexibleHeader(frame);
       } catch (error) {
         if (!(error instanceof DecodeError)) throw error;
-        return { ...protocolFailure("DECODE", error.message), undecodableId: correlationId };
+        return { ...decodeFailure(request, error.message), undecodableId: correlationId };
       }
     }
     // This is a valid Kafka response, so the lower limit for the first frame no longer applies.

@@ -52,6 +52,7 @@ export const ADVICE = {
   removeInstanceId: "Remove groupInstanceId, or use Kafka 2.3 or later.",
   useClassicProtocol:
     'Set groupProtocol to "classic", or use Kafka 4.0 or later with KIP-848 enabled.',
+  lowerCap: "The broker may not implement that version. Try a lower one with maxApiVersions.",
   raiseCap: "Raise or remove that cap in maxApiVersions.",
 } as const;
 
@@ -202,9 +203,13 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     if (action !== "connect") return BY_REASON.STALLED;
   }
   // TOO_LARGE means that a response has exceeded the frame limit, so advise raising that limit,
-  // except while connecting. The first response on a connection has a fixed limit, which is
+  // except during the handshake. The first response on a connection has a fixed limit, which is
   // exceeded only by a server that does not speak Kafka's protocol.
-  if (code === "TOO_LARGE" && action !== "connect") return ADVICE.frameSize;
+  const isReady = failure.phase === "ready";
+  if (code === "TOO_LARGE" && (action !== "connect" || isReady)) return ADVICE.frameSize;
+  // The response had the right correlation ID, so the port and the security options are right.
+  if (code === "DECODE") return ADVICE.lowerCap;
+  if (root === "PROTOCOL_ERROR" && isReady) return "Check the broker, and any proxy in between.";
   // A listener that requires SASL disconnects when the first request arrives without a login.
   if (isConsequence && (root === "PEER_CLOSED" || root === "PEER_RESET")) {
     return action === "connect" || code === "PEER_NOT_TLS"

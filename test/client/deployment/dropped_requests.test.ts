@@ -314,3 +314,30 @@ describe("a broker that closes the connection at large requests", () => {
     });
   }
 });
+
+describe("connecting to a broker whose first Metadata response cannot be decoded", () => {
+  for (const [part, rest] of [["header", []], ["body", [0]]] as const) {
+    it(`names the version and the option if its ${part} is cut short`, async () => {
+      const { site } = setUp({ brokers: 1 });
+      const bytes = Uint8Array.of(0, 0, 0, 4 + rest.length, 0, 0, 0, 1, ...rest);
+      site.cluster.injectFault({ kind: "garbage", api: "Metadata", bytes });
+      await expect(site.connectCluster({ retryConnect: false })).rejects
+        .toThrow(/Metadata\w* v(ersion )?\d+.* maxApiVersions\.$/);
+    });
+  }
+
+  it("does not blame the listener for a wrong correlation ID", async () => {
+    const { site } = setUp({ brokers: 1 });
+    site.cluster.injectFault({ kind: "wrongCorrelationId", api: "Metadata" });
+    await expect(site.connectCluster({ retryConnect: false })).rejects
+      .toThrow("Check the broker, and any proxy in between.");
+  });
+
+  it("names the frame limit if the response exceeds it", async () => {
+    const { site } = setUp({ brokers: 1 });
+    const bytes = Uint8Array.of(0x7f, 0, 0, 0, 0, 0, 0, 1);
+    site.cluster.injectFault({ kind: "garbage", api: "Metadata", bytes });
+    await expect(site.connectCluster({ retryConnect: false })).rejects
+      .toThrow("increase receiveMaxFrameBytes");
+  });
+});

@@ -59,6 +59,8 @@ const SHELL_ADVICE: Record<typeof ADVICE[keyof typeof ADVICE], string> = {
   [ADVICE.removeInstanceId]: "Remove group.instance.id, or use Kafka 2.3 or later.",
   [ADVICE.useClassicProtocol]:
     "Set group.protocol to classic, or use Kafka 4.0 or later with KIP-848 enabled.",
+  [ADVICE.lowerCap]:
+    "The broker may not implement that version. Try a lower one with max.api.versions.",
   [ADVICE.raiseCap]: "Raise or remove that cap in max.api.versions.",
 };
 
