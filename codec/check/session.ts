@@ -8,6 +8,7 @@ import {
   connectBroker,
 } from "../client/cluster_client/broker_client.ts";
 import { CLIENT_OPTIONS } from "../client/cluster_client/options.ts";
+import { FIRST_VERSION_WITH_IDS } from "../client/connection/version_negotiator.ts";
 import type { Dialer } from "../client/dialers/dialer.ts";
 import { sleep } from "../client/driver/clock.ts";
 import { shareToken } from "../client/driver/token_cache.ts";
@@ -19,7 +20,7 @@ import {
 } from "../client/errors/client_error.ts";
 import { requireEntry } from "../client/errors/response_errors.ts";
 import { pickOptions } from "../client/machine/options.ts";
-import { ErrorCode } from "../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../protocol/enums.ts";
 import { formatErrorCode } from "../protocol/format_error_code.ts";
 import { escapeControls } from "../protocol/wire/escape.ts";
@@ -139,12 +140,18 @@ export class Session implements Caller {
     // Each limit is shorter than the one around it, so that the error names the phase that is slow.
     const setupTimeoutMs = Math.ceil(0.75 * limitMs);
     const connectTimeoutMs = Math.ceil(0.75 * setupTimeoutMs);
+    // As a client does, send no newer ApiVersions than the cluster has listed. Some servers would
+    // disconnect.
+    const listed = this.bootstrap?.versions[ApiKey.ApiVersions]?.max;
+    const cap = listed !== undefined && listed < FIRST_VERSION_WITH_IDS &&
+      { ApiVersions: Math.max(listed, 0) };
     const limit = new AbortController();
     void sleep(settings.clock, limitMs, limit.signal).then(() => limit.abort());
     try {
       const client = await connectBroker({
         ...pickOptions<BrokerClientOptions>(settings, CLIENT_OPTIONS),
         tls: settings.tls !== false,
+        maxApiVersions: { ...settings.maxApiVersions, ...cap },
         dialer: observeTlsErrors(settings.dialer, onTlsError),
         connectTimeoutMs,
         connectTimeoutMaxMs: setupTimeoutMs,

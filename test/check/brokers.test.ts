@@ -67,6 +67,13 @@ describe("checkCluster's bootstrap steps", () => {
     }
   }
 
+  scenario("send the brokers no ApiVersions that the first has ruled out", async (site) => {
+    const { kinds } = await check(site, FIRST);
+    const versions = site.cluster.brokers.flatMap(({ requests }) => requests)
+      .flatMap(({ apiName, apiVersion }) => apiName === "ApiVersions" ? apiVersion : []);
+    expect([kinds, Math.max(...versions)]).toEqual([[], 4]);
+  }, { versions: { ApiVersions: { min: 0, max: 4 } } });
+
   scenario("stop at a name that does not resolve", async (site) => {
     const { text } = await check(site, FIRST, ({ dns }) => dns.set("broker-1", null));
     expect(text).toMatch(/^error broker-1:9092 has no DNS entry here \| Cannot resolve/);

@@ -1,7 +1,7 @@
 import { ApiKey } from "../../protocol/catalog/constants.ts";
 import { ApiVersions } from "../../protocol/messages/api-versions.ts";
 import type { Api } from "../../protocol/wire/mod.ts";
-import type { NodeIdentity } from "../connection/address_selector.ts";
+import type { ClusterInfo, NodeIdentity } from "../connection/address_selector.ts";
 import { encodeSendCommand } from "../connection/calls.ts";
 import { Connection } from "../connection/connection.ts";
 import type { SendCommand } from "../connection/inputs.ts";
@@ -62,6 +62,7 @@ export class ConnectionPool {
    * broker an extra round trip.
    */
   #canVerifyIdentity = false;
+  readonly #apiVersionsLimits: ClusterInfo["apiVersionsLimits"] = new Map();
   #createdCount = 0;
   #nextRequestId = 0;
 
@@ -193,6 +194,7 @@ export class ConnectionPool {
       }),
       withdrawWrites: () =>
         this.#engine.withdraw((it) => it.type === "write" && it.connection === id),
+      apiVersionsLimits: this.#apiVersionsLimits,
     });
   }
 

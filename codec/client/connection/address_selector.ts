@@ -29,6 +29,8 @@ export interface ClusterInfo {
    * driver never performs them. Returns how many there were.
    */
   withdrawWrites(): number;
+  /** The highest version of ApiVersions that each advertised address listed most recently. */
+  readonly apiVersionsLimits: Map<string, number | undefined>;
 }
 
 /** A broker as the cluster advertises it. */

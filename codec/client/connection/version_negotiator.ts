@@ -1,7 +1,8 @@
 import { VERSION } from "../../platform/version.ts";
 import { ApiKey, ErrorCode } from "../../protocol/catalog/constants.ts";
 import { ApiVersions, type ApiVersionsResponse } from "../../protocol/messages/api-versions.ts";
-import type { AddressSelector } from "./address_selector.ts";
+import { formatAddress } from "../machine/address.ts";
+import type { AddressSelector, ClusterInfo } from "./address_selector.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
 import type { Failure } from "./failure.ts";
@@ -28,7 +29,8 @@ export type StepResult = "pending" | "done" | Failure;
 /**
  * Sends ApiVersions to find out which versions the broker supports, and whether it is the expected
  * broker (KIP-1242). If the broker rejects our version of ApiVersions itself, this class tries once
- * more, in the version that the broker names.
+ * more, in the version that the broker names. Unlike in Java, the next connection to that address
+ * starts with a version that the broker has listed, which saves the rejected request.
  */
 export class VersionNegotiator {
   versions: VersionTable = {};
@@ -38,11 +40,18 @@ export class VersionNegotiator {
   private readonly options: ConnectionSettings;
   private readonly requests: InFlightRequests;
   private readonly addresses: AddressSelector;
+  private readonly limits: ClusterInfo["apiVersionsLimits"];
 
-  constructor(options: ConnectionSettings, requests: InFlightRequests, addresses: AddressSelector) {
+  constructor(
+    options: ConnectionSettings,
+    requests: InFlightRequests,
+    addresses: AddressSelector,
+    cluster: ClusterInfo | undefined,
+  ) {
     this.options = options;
     this.requests = requests;
     this.addresses = addresses;
+    this.limits = cluster?.apiVersionsLimits ?? new Map();
   }
 
   /**
@@ -61,7 +70,9 @@ export class VersionNegotiator {
   start(timeoutMs: number): void {
     this.hasRetried = false;
     const version = this.ids ? FIRST_VERSION_WITH_IDS : DEFAULT_VERSION;
-    this.send(Math.min(version, this.options.maxApiVersions.ApiVersions ?? version), timeoutMs);
+    const limit = this.limits.get(formatAddress(this.addresses.advertised)) ??
+      this.options.maxApiVersions.ApiVersions ?? version;
+    this.send(Math.max(Math.min(version, limit), 0), timeoutMs);
   }
 
   /** Repeats the last request, only to see whether the broker still responds. */
@@ -115,6 +126,7 @@ export class VersionNegotiator {
       return { reason: "NEGOTIATION_FAILED", errorCode, problem };
     }
     this.versions = createVersionTable(apiKeys, this.options.maxApiVersions);
+    this.limits.set(formatAddress(this.addresses.advertised), this.versions[ApiVersions.key]?.max);
     return "done";
   }
 }

@@ -78,6 +78,17 @@ describe("Connection version negotiation", () => {
     expect(effectTypes(conn.replyVersions({}, 35, 0))).toBe("write");
     expect(conn.state).toBe("negotiating");
   });
+  it("starts with a version that the broker listed last time, unless it has moved", () => {
+    const conn = openConnection(KNOWN);
+    const reconnect = (max: number, host?: string) => {
+      conn.replyVersions({ 18: { min: 0, max } });
+      conn.report("peerClosed", {});
+      if (host) conn.step({ type: "retarget", host, port: 9092 });
+      dial(conn).opened();
+      return requestedVersion(conn);
+    };
+    expect([reconnect(2), reconnect(9), reconnect(2, "10.0.0.9")]).toEqual([2, 5, 5]);
+  });
   it("probes with the version that the broker has accepted", () => {
     const conn = openConnection(KNOWN);
     conn.replyVersions({ 18: { min: 0, max: 2 } }, 35, 0);

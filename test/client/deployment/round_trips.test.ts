@@ -17,6 +17,19 @@ const BALANCER = "balancer:9092";
 const RECORD = { topic: "orders", partition: 0, value: "new" };
 const GROUP = { groupId: "g" };
 
+it("the second connection to a broker repeats no ApiVersions that it has rejected", async () => {
+  const clock = new VirtualClock();
+  const versions = { ApiVersions: { min: 0, max: 2 } };
+  const cluster = new FakeCluster({ brokers: 1, topics: [{ name: "orders" }], clock, versions });
+  const { bootstrapServers, brokers } = cluster;
+  const { dial: dialer } = new Network(brokers, { clock });
+  const admin = await clock.run(connectAdmin({ bootstrapServers, dialer, clock }));
+  await clock.run(admin.resetOffsets("g", { topic: "orders", to: "end" }));
+  await clock.run(admin.close());
+  const sent = cluster.broker(1).requests.filter(({ apiName }) => apiName === "ApiVersions");
+  expect(sent.map(({ apiVersion }) => apiVersion)).toEqual([3, 2, 2]);
+});
+
 /** A distant cluster. Each broker leads a partition of `orders`, and the last one partition 0. */
 class Site {
   readonly clock = new VirtualClock();
