@@ -139,6 +139,10 @@ const FUNCTIONS: Record<string, Row<Uint8Array>> = {
     return Array.from(batches, (batch) => records.rewriteBatch(batch, { producerId: 7n }));
   }],
   decodeMetadataRecord: [TOPIC_RECORD, (it) => records.decodeMetadataRecord(it, registry)],
+  decodeCoordinatorRecord: [
+    concat(Uint8Array.of(0, 2, 0, WORD.length), WORD),
+    (key) => records.decodeCoordinatorRecord("group", { key, value: null }, registry),
+  ],
   "validateZstdBlock and createZstdDecompressor": [storedZstd(WORD), (it) => {
     records.validateZstdBlock(it);
     return decompressors.zstd(it, { codec: "zstd", framing: "frame", maxBytes: 100 });

@@ -5,9 +5,12 @@ import {
   FeatureLevelRecordCodec,
   registry,
 } from "kafka-wire/messages";
-import { decodeMetadataRecord, encodeMetadataRecord } from "kafka-wire/records";
+import {
+  decodeCoordinatorRecord,
+  decodeMetadataRecord,
+  encodeMetadataRecord,
+} from "kafka-wire/records";
 import { decodeControlRecord } from "../../../codec/protocol/records/control_record.ts";
-import { decodeCoordinatorRecord } from "../../../codec/protocol/records/coordinator_record.ts";
 import { goldenRecords } from "../../support/golden.ts";
 import { fromHex, toHex } from "../../support/hex.ts";
 
