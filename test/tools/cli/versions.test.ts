@@ -144,3 +144,36 @@ describe("kafka-wire versions", () => {
     ]);
   });
 });
+
+describe("kafka-wire versions --fail-on", () => {
+  const hello = encodeRequestFrame(ApiVersions, { ...etl, correlationId: 1 }, software, 3);
+  const metadata = encodeRequestFrame(Metadata, { ...etl, correlationId: 2 }, { topics: [] }, 12);
+  const fetch = request(ApiKey.Fetch, 3, 2, {});
+  for (
+    const [what, files, expected] of [
+      ["supported versions", { q: concat(hello, metadata), s: responses }, [0, 0, 0]],
+      ["a version that Kafka 4 removed", { q: concat(hello, fetch), s: responses }, [0, 0, 1]],
+      ["a broker whose versions are unknown", { q: metadata }, [0, 0, 4]],
+    ] as const
+  ) {
+    it(`exits with ${expected} for ${what}`, async () => {
+      expect(await listStatuses(files)).toEqual(expected);
+    });
+  }
+
+  it("exits with 1 for a version that the broker does not support", async () => {
+    expect(await listStatuses({ a: await readRecording("errors.pcap") })).toEqual([0, 1, 1]);
+  });
+
+  it("exits with 4 for a capture that is encrypted or truncated", async () => {
+    for (const a of [await readRecording("tls.pcap"), (await readExample()).slice(0, -5)]) {
+      expect(await listStatuses({ a })).toEqual([0, 4, 4]);
+    }
+  });
+
+  async function listStatuses(files: Record<string, Uint8Array>): Promise<number[]> {
+    const runs = [[], ["--fail-on", "error"], ["--fail-on", "warning"]]
+      .map((options) => runCli(["versions", ...options, ...Object.keys(files)], files));
+    return (await Promise.all(runs)).map(({ status }) => status);
+  }
+});

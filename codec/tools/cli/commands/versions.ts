@@ -11,17 +11,19 @@ import type {
 } from "../../../analysis/summary/types.ts";
 import { escapeControls, formatFirst } from "../../../analysis/text/strings.ts";
 import { formatTable } from "../../../analysis/text/table.ts";
-import { Unread } from "../../../analysis/traffic/unread.ts";
+import { type Flaw, Unread } from "../../../analysis/traffic/unread.ts";
 import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { ApiKey } from "../../../protocol/catalog/constants.ts";
 import { CAPTURE_OPTIONS, openCapture } from "../capture_input.ts";
 import type { Command } from "../command.ts";
-import { ExitStatus } from "../errors.ts";
+import { createFailOnOption, type FailOn, getExitStatus, parseFailOn } from "../fail_on.ts";
 import { formatJsonLine } from "../json_line.ts";
 
 type Client = Omit<ClientSummary, "clientId">;
 
 const MAX_ADDRESSES = 3;
+/** The flaws of a capture with which `diagnose --fail-on error` does not pass either. */
+const SEVERE_FLAWS: readonly Flaw[] = ["tls", "snaplen", "damaged"];
 
 /** `kafka-wire versions` reports the API versions that each client in a capture uses. */
 export const versionsCommand: Command = {
@@ -33,11 +35,21 @@ Kafka 4 removed (KIP-896) or that the broker does not support.
 FILE is any capture that "kafka-wire decode" accepts.`,
   options: [
     { name: "ndjson", description: "Print one JSON object per client." },
+    createFailOnOption(),
     ...CAPTURE_OPTIONS,
   ],
   readsFiles: true,
+  epilogue: `Exit status:
+  0  The capture was read, and no finding is as severe as --fail-on. A client's version is an error
+     if its broker does not support it, and a warning if Kafka 4 removed it.
+  1  A finding is, or the input cannot be read.
+  2  The arguments are invalid.
+  4  With --fail-on, no finding is, but there is no client, a TLS connection could not be
+     decrypted, the snap length has cut packets, or the file is damaged. With --fail-on warning,
+     also if the result may be incomplete for another reason, or a broker's versions are unknown.`,
 
   async run(args, io, output) {
+    const failOn = parseFailOn(args);
     // ApiVersions needs its body, for the client software and the broker's versions.
     const needsBody = ({ apiKey }: { apiKey?: number }) => apiKey === ApiKey.ApiVersions;
     const { input, reading } = await openCapture(args, io, output, {
@@ -63,9 +75,23 @@ FILE is any capture that "kafka-wire decode" accepts.`,
       ],
     );
     await output.printNotes(notes, !args.has("ndjson"));
-    return ExitStatus.SUCCESS;
+    const counted = all.filter(({ isBroker }) => !isBroker);
+    const findings = counted.flatMap(({ apis }) => apis).map((api) => ({
+      severity: findSeverity(api),
+    }));
+    const flaws = unread.count(reading.statistics);
+    const mayHideError = counted.length === 0 || SEVERE_FLAWS.some((flaw) => flaws.get(flaw));
+    if (mayHideError) return getExitStatus(failOn, findings, "error");
+    const isUnsure = notes.length > 0 ||
+      counted.some(({ apis }) => apis.every(({ offered }) => offered.length === 0));
+    return getExitStatus(failOn, findings, isUnsure ? "warning" : undefined);
   },
 };
+
+function findSeverity({ outside, removed }: ClientApiUsage): FailOn | "info" {
+  if (outside.length > 0) return "error";
+  return removed.length > 0 ? "warning" : "info";
+}
 
 function formatHeadline(
   all: readonly Client[],
