@@ -5,7 +5,7 @@ import { Fetch, FetchServer } from "kafka-wire/messages/fetch";
 import { Metadata } from "kafka-wire/messages/metadata";
 import { Produce } from "kafka-wire/messages/produce";
 import { UpdateMetadata, UpdateMetadataServer } from "kafka-wire/messages/update-metadata";
-import { ApiKey } from "kafka-wire/messages";
+import { ApiKey, ListGroups } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
 import { request } from "./frames.ts";
 import { readExample, readRecording, runCli, splitLines } from "./run_cli.ts";
@@ -149,10 +149,20 @@ describe("kafka-wire versions --fail-on", () => {
   const hello = encodeRequestFrame(ApiVersions, { ...etl, correlationId: 1 }, software, 3);
   const metadata = encodeRequestFrame(Metadata, { ...etl, correlationId: 2 }, { topics: [] }, 12);
   const fetch = request(ApiKey.Fetch, 3, 2, {});
+  const unlisted = encodeRequestFrame(ListGroups, { ...etl, correlationId: 2 }, {}, 4);
   for (
     const [what, files, expected] of [
       ["supported versions", { q: concat(hello, metadata), s: responses }, [0, 0, 0]],
       ["a version that Kafka 4 removed", { q: concat(hello, fetch), s: responses }, [0, 0, 1]],
+      [
+        "a version that the broker's later list lacks",
+        { q: concat(hello, unlisted), s: responses },
+        [
+          0,
+          4,
+          4,
+        ],
+      ],
       ["a broker whose versions are unknown", { q: metadata }, [0, 0, 4]],
     ] as const
   ) {

@@ -45,8 +45,9 @@ FILE is any capture that "kafka-wire decode" accepts.`,
   1  A finding is, or the input cannot be read.
   2  The arguments are invalid.
   4  With --fail-on, no finding is, but there is no client, a TLS connection could not be
-     decrypted, the snap length has cut packets, or the file is damaged. With --fail-on warning,
-     also if the result may be incomplete for another reason, or a broker's versions are unknown.`,
+     decrypted, the snap length has cut packets, the file is damaged, or no broker lists a version
+     that was sent. With --fail-on warning, also if the result may be incomplete for another reason,
+     or a broker's versions are unknown.`,
 
   async run(args, io, output) {
     const failOn = parseFailOn(args);
@@ -80,13 +81,24 @@ FILE is any capture that "kafka-wire decode" accepts.`,
       severity: findSeverity(api),
     }));
     const flaws = unread.count(reading.statistics);
-    const mayHideError = counted.length === 0 || SEVERE_FLAWS.some((flaw) => flaws.get(flaw));
+    const mayHideError = counted.length === 0 ||
+      counted.some(hasUnlistedVersion) ||
+      SEVERE_FLAWS.some((flaw) => flaws.get(flaw));
     if (mayHideError) return getExitStatus(failOn, findings, "error");
     const isUnsure = notes.length > 0 ||
       counted.some(({ apis }) => apis.every(({ offered }) => offered.length === 0));
     return getExitStatus(failOn, findings, isUnsure ? "warning" : undefined);
   },
 };
+
+/** A request that precedes the broker's list of versions is not judged, as in two raw streams. */
+function hasUnlistedVersion({ apis }: Client): boolean {
+  return apis.some(({ offered }) => offered.length > 0) &&
+    apis.some(({ apiKey, versions, offered }) =>
+      apiKey !== ApiKey.ApiVersions &&
+      versions.some((version) => offered.every(([min, max]) => version < min || version > max))
+    );
+}
 
 function findSeverity({ outside, removed }: ClientApiUsage): FailOn | "info" {
   if (outside.length > 0) return "error";
