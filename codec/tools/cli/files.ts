@@ -1,19 +1,20 @@
 import { escapeControls } from "../../analysis/text/strings.ts";
 import { borrowChunks } from "../../capture/bytes.ts";
+import { findDenyingRuntime } from "../../platform/permissions.ts";
 import type { ByteSource } from "../../protocol/records/byte_source.ts";
 import { concatBytes } from "../../protocol/records/concat_bytes.ts";
 import { CliError } from "./errors.ts";
 import type { CliIo, InputFile } from "./io.ts";
 
-/** Descriptions of system errors, by Node's `code` or Deno's `name`. */
+/** Descriptions of system errors, by their `code` or by the runtime that has denied access. */
 const SYSTEM_ERRORS: Readonly<Record<string, string>> = {
   ENOENT: "no such file",
   ENOTDIR: "no such file",
   EISDIR: "it is a directory",
   EACCES: "permission denied",
   EPERM: "permission denied",
-  ERR_ACCESS_DENIED: "permission denied. Run Node with --allow-fs-read.",
-  NotCapable: "permission denied. Run Deno with --allow-read.",
+  Node: "permission denied. Run Node with --allow-fs-read.",
+  Deno: "permission denied. Run Deno with --allow-read.",
 };
 
 /** Returns the error for a file that cannot be read. */
@@ -73,6 +74,6 @@ export async function readText(io: CliIo, name: string, maxMiB: number): Promise
 }
 
 function systemError(fileName: string, error: unknown): CliError {
-  const { code = "", name, message } = error as Error & { code?: string };
-  return readError(fileName, SYSTEM_ERRORS[name] ?? SYSTEM_ERRORS[code] ?? message);
+  const { code = "", message } = error as Error & { code?: string };
+  return readError(fileName, SYSTEM_ERRORS[findDenyingRuntime(error) ?? code] ?? message);
 }

@@ -6,6 +6,7 @@ import { ADVICE } from "../../../client/errors/advice.ts";
 import { ClientError, formatMessage } from "../../../client/errors/client_error.ts";
 import type { Option } from "../../../client/machine/options.ts";
 import { PRODUCER_OPTIONS } from "../../../client/producer/options.ts";
+import { findDenyingRuntime } from "../../../platform/permissions.ts";
 import { OptionsError } from "../../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../../protocol/wire/mod.ts";
 import { describeBug, describeMissingPackage, ExitStatus } from "../errors.ts";
@@ -104,9 +105,8 @@ export function explainError(error: unknown): { lines: string[]; status: number 
     return { lines: [`Cannot run the command: ${missing}.`], status: ExitStatus.FAILURE };
   }
   // The runtime's error for a missing permission names the flag that grants it.
-  const { name, code, message } = Object(error);
-  const isClear = error instanceof DecodeError || name === "NotCapable" ||
-    code === "ERR_ACCESS_DENIED";
+  const { message } = Object(error);
+  const isClear = error instanceof DecodeError || findDenyingRuntime(error);
   return { lines: [isClear ? message : describeFailure(error)], status: ExitStatus.FAILURE };
 }
 

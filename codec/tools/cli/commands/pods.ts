@@ -203,7 +203,7 @@ function readClusters(
         (code, text) => input.warn({ code, text }),
       );
       return {
-        clusters: [{ clusterId: null, ...cluster }],
+        clusters: [{ ...cluster, clusterId: cluster.clusterId ?? null }],
         notes: [],
         isPartial: input.hasWarned,
         obstacle: isReassigning ? REASSIGNING : undefined,

@@ -3,6 +3,7 @@ import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pca
 import type { CaptureEvent } from "../../../capture/event.ts";
 import { redactCredentials } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime, TcpConnection } from "../../../capture/packet.ts";
+import { findDenyingRuntime } from "../../../platform/permissions.ts";
 import { registry } from "../../../protocol/catalog/mod.ts";
 import { CliError } from "../errors.ts";
 import { createOutputFile } from "../output_file.ts";
@@ -89,8 +90,8 @@ export class CaptureFile {
     try {
       return action();
     } catch (error) {
-      const { code, message } = Object(error);
-      const problem = code === "ERR_ACCESS_DENIED" ? "run Node with --allow-fs-write" : message;
+      const isDenied = findDenyingRuntime(error) === "Node";
+      const problem = isDenied ? "run Node with --allow-fs-write" : Object(error).message;
       throw new CliError(`Cannot write ${this.#path}: ${problem}`);
     }
   }

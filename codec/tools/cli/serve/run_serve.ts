@@ -40,7 +40,7 @@ export async function runServe(args: Arguments, io: CliIo, output: Output): Prom
         `Node ${nodeId} closed the connection from ${client}: ${session.closeReason}`,
       );
     });
-    if (args.has("log")) return follow(log, socket, ++connectionCount);
+    return args.has("log") ? follow(log, socket, ++connectionCount) : undefined;
   }).catch((error) => {
     if (error instanceof RangeError) throw args.usageError(error.message);
     if (!(error instanceof ListenError || error instanceof FakeBrokerError)) throw error;
