@@ -20,6 +20,7 @@ import {
 import {
   apiVersionsRequest,
   apiVersionsResponse,
+  createBatch,
   heartbeatRequest,
   metadataRequest,
   metadataResponse,
@@ -323,4 +324,16 @@ describe("The iterator of decodeCapture", () => {
       "A capture can be iterated only once",
     );
   });
+});
+
+it("The observers of a log segment receive what was decoded before its source failed", async () => {
+  async function* fail() {
+    for (let i = 0; i < 100; i++) yield createBatch("a");
+    await Promise.reject(new Error("The disk is gone"));
+  }
+  const reading = decodeCapture(fail(), registry);
+  let batches = 0;
+  reading.observe(({ kind }) => batches += Number(kind === "batch"));
+  await expect(Array.fromAsync(reading)).rejects.toThrow("The disk is gone");
+  expect(batches).toBeGreaterThan(90);
 });

@@ -22,6 +22,7 @@ import type { Struct } from "./fields.ts";
 import {
   type ApiHeader,
   findRequestBody,
+  FLEXIBLE_REQUEST_HEADER,
   type HeaderFault,
   MAX_API_KEY,
   MAX_API_VERSION,
@@ -96,7 +97,6 @@ export class FrameDecoder {
   readonly #decode: NonNullable<CaptureOptions["decode"]>;
   readonly #keepRaw: NonNullable<CaptureOptions["keepRaw"]>;
   readonly #redact: boolean;
-  readonly #showRecords: boolean;
   readonly #limits: DecoderLimits;
   readonly #events: EventQueue | undefined;
   readonly #topics: TopicNames;
@@ -109,7 +109,6 @@ export class FrameDecoder {
     this.#decode = options.decode ?? "all";
     this.#keepRaw = options.keepRaw ?? "on-error";
     this.#redact = options.redact ?? true;
-    this.#showRecords = options.showRecords === true;
     this.#limits = captureLimits(options.limits);
     this.#events = events;
     this.#topics = new TopicNames(registry);
@@ -129,7 +128,9 @@ export class FrameDecoder {
     if (!isRequestHeader(header, api)) {
       return { event: this.#describeUnknown(frame, "request", "invalid-header") };
     }
-    const isMasked = wasMasked(frame.bytes, findRequestBody(frame.bytes, 1), bodyStart);
+    const hasTags = header.headerVersion === FLEXIBLE_REQUEST_HEADER;
+    const tagsStart = hasTags ? findRequestBody(frame.bytes, 1) : undefined;
+    const isMasked = wasMasked(frame.bytes, tagsStart, bodyStart);
     // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
     if ((frame.holeCause || isMasked) && api) delete (header as Mutable<ApiHeader>).guessed;
     const { event, body, skippedAcks } = this.decodeFrame(frame, {
@@ -173,8 +174,8 @@ export class FrameDecoder {
       this.#isApiVersionsFallback(frame);
     if (isFallback) flags.push("fallback");
     const version = isFallback ? 0 : apiVersion;
-    const lacksTags = headerVersion > 0 && frame.bytes.length === RESPONSE_HEADER_END;
-    const headerFault = lacksTags ? "short-header" : undefined;
+    const tagsStart = headerVersion > 0 ? RESPONSE_HEADER_END : undefined;
+    const headerFault = frame.bytes.length === tagsStart ? "short-header" : undefined;
     const info: FrameInfo = {
       direction: "response",
       header,
@@ -183,7 +184,7 @@ export class FrameDecoder {
       bodyStart,
       flags,
       latencyMs,
-      fault: wasMasked(frame.bytes, RESPONSE_HEADER_END, bodyStart) ? "masked" : headerFault,
+      fault: wasMasked(frame.bytes, tagsStart, bodyStart) ? "masked" : headerFault,
       isPairingCertain: pairing === "certain",
     };
     const decoded = this.decodeFrame(frame, info);
@@ -298,7 +299,7 @@ export class FrameDecoder {
     if (records) event.records = records;
     if (topicNames) event.topicNames = topicNames;
     if (this.#redact) {
-      redactEvent(event, codec, masking, { isPlain, limits, showRecords: this.#showRecords });
+      redactEvent(event, codec, masking, isPlain, limits);
     }
     setHeapBytes(event, body.heapBytes);
     return event;
@@ -341,7 +342,7 @@ export class FrameDecoder {
       const masking = isAmbiguous
         ? "body"
         : chooseMasking({ codec, version, bytes, missing, limits, fields: partial ?? {}, fit });
-      redactEvent(event, codec, masking, { limits });
+      redactEvent(event, codec, masking, false, limits);
     }
     setHeapBytes(event, Math.min(limits.budget!, MAX_EXPANSION * bytes.length));
     return event;

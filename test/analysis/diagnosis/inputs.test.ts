@@ -18,7 +18,7 @@ import {
 } from "../events.ts";
 import { readCapture } from "./captures.ts";
 import { describeCases } from "./cases.ts";
-import { diagnose } from "./scenario.ts";
+import { diagnose, Scenario } from "./scenario.ts";
 
 const NAMED = { brokers: { 1: "kafka:29092" } };
 const DECRYPTED = {
@@ -168,6 +168,21 @@ describe("unusual events", () => {
     const member = { groupId: "g", memberId: "m", generationId: 1, groupInstanceId: null };
     const api = { apiKey: 12, apiName: "Heartbeat", range: byteRange(2 ** 25) };
     expect(add(request(member, api)).read()[0]!.detail).toContain("left out to limit memory use");
+  });
+});
+
+describe("A diagnosis of a recording", () => {
+  it("blames nobody for a masked message, and says that it could not read it", async () => {
+    const scenario = new Scenario();
+    const link = scenario.bootstrap();
+    const frame = link.call(1, "CreateTopics", 4, { topics: [], timeoutMs: 1 }).takeBack();
+    link.write(1, "client", frame.fill(0x2a, -9));
+    expect((await diagnose(scenario.toFile())).read()).toMatchObject([
+      {
+        kind: "incomplete-capture",
+        detail: "1 message had been masked when the file was written.",
+      },
+    ]);
   });
 });
 

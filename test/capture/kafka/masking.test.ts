@@ -202,17 +202,20 @@ describe("The bytes of a frame show what its event shows", () => {
     expect(shown!.rawBytes).toEqual(frame);
   });
 
-  it("but not for a corrupt batch or the metadata log", async () => {
-    const corrupt = createBatch("paid").fill(7, 17, 21);
-    const log = { topic: "__cluster_metadata" };
-    const events = await decode(
+  it("but not for a corrupt batch, or for a credential in a copy of the metadata log", async () => {
+    const corrupt = createBatch(SECRET).fill(7, 17, 21);
+    const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: SECRET };
+    const value = encodeMetadataRecord(ConfigRecordCodec, config, 0);
+    const copy = encodePlainBatch({ records: [{ timestamp: 1n, value }] });
+    const topic = { topic: "orders" };
+    const [produce, , fetch] = await decode(
       { showRecords: true },
       ["request", produceRecordsRequest(1, 9, corrupt)],
-      ["request", fetchRequest(2, 12, log)],
-      ["response", fetchResponse(2, 12, log, createBatch("paid"))],
+      ["request", fetchRequest(2, 12, topic)],
+      ["response", fetchResponse(2, 12, topic, concat(copy, createBatch("paid")))],
     );
-    expect(events.map(({ rawBytes }) => toText(rawBytes).includes("paid")))
-      .toEqual([false, false, false]);
+    expect(toText(produce!.rawBytes) + toText(fetch!.rawBytes)).not.toContain(SECRET);
+    expect(toText(fetch!.rawBytes)).toContain("paid");
   });
 });
 
@@ -240,6 +243,11 @@ describe("A frame that we have masked is not taken for damage", () => {
     const tags = Uint8Array.of(1, 9, 2, 0, 0);
     const tagged = framed(frame.subarray(4, bodyStart - 1), tags, frame.subarray(bodyStart));
     expect(await decodeAgain(["request", tagged])).toMatchObject([{ reason: "masked" }]);
+  });
+
+  it("and a valid body that starts with asterisks is not taken for masked", async () => {
+    const frame = buildRequest(ApiKey.ListOffsets, 1, 1, { replicaId: 0x2a2a2a01, topics: [] });
+    expect(await decodeSafely(["request", frame])).toMatchObject([{ kind: "message" }]);
   });
 
   it("if its client ID is masked", async () => {

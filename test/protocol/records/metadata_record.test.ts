@@ -137,6 +137,11 @@ describe("decodeCoordinatorRecord()", () => {
       { type: 2, name: "GroupMetadata", key: { group: "a" }, version: null, value: null },
     );
   });
+  it("rejects the name of a topic in place of its coordinator", () => {
+    const record = { key: fromHex("0002000161"), value: null };
+    expect(() => decodeCoordinatorRecord("__consumer_offsets" as "group", record, registry))
+      .toThrow('Pass "group", "transaction" or "share"');
+  });
   it("uses separate type IDs for each coordinator", () => {
     const key = fromHex("0000000161");
     const { name } = decodeCoordinatorRecord("transaction", { key, value: null }, registry);

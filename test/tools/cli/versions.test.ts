@@ -155,14 +155,15 @@ describe("kafka-wire versions --fail-on", () => {
       ["supported versions", { q: concat(hello, metadata), s: responses }, [0, 0, 0]],
       ["a version that Kafka 4 removed", { q: concat(hello, fetch), s: responses }, [0, 0, 1]],
       [
-        "a version that the broker's later list lacks",
+        "an API that the broker's later list lacks",
         { q: concat(hello, unlisted), s: responses },
         [
           0,
-          4,
+          0,
           4,
         ],
       ],
+      ["a version below the broker's later list", { q: requests, s: responses }, [0, 4, 1]],
       ["a broker whose versions are unknown", { q: metadata }, [0, 0, 4]],
     ] as const
   ) {

@@ -30,7 +30,7 @@ Examples:
   readsFiles: true,
   epilogue: `Exit status:
   0  The capture was diagnosed, and no finding is as severe as --fail-on.
-  1  A finding is, or the input cannot be read.
+  1  A finding is that severe, or the input cannot be read.
   2  The arguments are invalid.
   4  With --fail-on, no finding is, but no response could be read, a TLS connection to a broker
      could not be decrypted, the snap length has cut packets, or the file is damaged. With

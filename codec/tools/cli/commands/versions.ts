@@ -42,7 +42,7 @@ FILE is any capture that "kafka-wire decode" accepts.`,
   epilogue: `Exit status:
   0  The capture was read, and no finding is as severe as --fail-on. A client's version is an error
      if its broker does not support it, and a warning if Kafka 4 removed it.
-  1  A finding is, or the input cannot be read.
+  1  A finding is that severe, or the input cannot be read.
   2  The arguments are invalid.
   4  With --fail-on, no finding is, but there is no client, a TLS connection could not be
      decrypted, the snap length has cut packets, the file is damaged, or no broker lists a version
@@ -77,27 +77,21 @@ FILE is any capture that "kafka-wire decode" accepts.`,
     );
     await output.printNotes(notes, !args.has("ndjson"));
     const counted = all.filter(({ isBroker }) => !isBroker);
-    const findings = counted.flatMap(({ apis }) => apis).map((api) => ({
-      severity: findSeverity(api),
-    }));
+    const apis = counted.flatMap(({ apis }) => apis);
+    const findings = apis.map((api) => ({ severity: findSeverity(api) }));
     const flaws = unread.count(reading.statistics);
-    const mayHideError = counted.length === 0 ||
-      counted.some(hasUnlistedVersion) ||
+    const mayHideError = counted.length === 0 || apis.some(isNotOffered) ||
       SEVERE_FLAWS.some((flaw) => flaws.get(flaw));
     if (mayHideError) return getExitStatus(failOn, findings, "error");
-    const isUnsure = notes.length > 0 ||
-      counted.some(({ apis }) => apis.every(({ offered }) => offered.length === 0));
+    const isUnsure = notes.length > 0 || apis.some(({ offered }) => offered.length === 0);
     return getExitStatus(failOn, findings, isUnsure ? "warning" : undefined);
   },
 };
 
 /** A request that precedes the broker's list of versions is not judged, as in two raw streams. */
-function hasUnlistedVersion({ apis }: Client): boolean {
-  return apis.some(({ offered }) => offered.length > 0) &&
-    apis.some(({ apiKey, versions, offered }) =>
-      apiKey !== ApiKey.ApiVersions &&
-      versions.some((version) => offered.every(([min, max]) => version < min || version > max))
-    );
+function isNotOffered({ apiKey, versions, offered }: ClientApiUsage): boolean {
+  return apiKey !== ApiKey.ApiVersions && offered.length > 0 &&
+    versions.some((version) => offered.every(([min, max]) => version < min || version > max));
 }
 
 function findSeverity({ outside, removed }: ClientApiUsage): FailOn | "info" {
