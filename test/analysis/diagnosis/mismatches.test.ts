@@ -71,6 +71,18 @@ const EXCUSES: Record<string, (link: Link) => unknown> = {
       .write(9, "server", new Uint8Array()),
   "the capture has lost every request": (it) =>
     every(0.0001, 1_100, 1).forEach((time) => it.ping(time).loseRequest()),
+  "the loss of a request shows only after its response": (it) =>
+    it.ping(0.5).write(1, "server", metadataResponse(7))
+      .write(1, "client", metadataRequest(7)).lose(1)
+      .write(1.01, "client", metadataRequest(8)).write(1.02, "server", metadataResponse(8)),
+  "the capture has lost a request, and has only the start of the next": (it) =>
+    it.ping(0.5).write(1, "client", metadataRequest(7)).lose(1)
+      .write(1, "client", metadataRequest(8).slice(0, 5)).send(1.01, "server").send(5, "server")
+      .write(9, "server", metadataResponse(7)),
+  "an earlier response may belong to a lost request": (it) =>
+    respond(it).write(1, "client", metadataRequest(4)).lose(1)
+      .write(1.01, "server", metadataResponse(4)).send(5, "server")
+      .write(9, "server", metadataResponse(2)),
   "it ignores a malformed request": (it) =>
     respond(it.write(0.5, "client", request(3, 12, 0, Uint8Array.of(0, 99))), 1, 2, 3),
   "a request with acks=0 has the ID of the next": (it) =>
