@@ -2,7 +2,10 @@ import { describe, expect, it } from "vitest";
 import { EventFormatter, parseFilter } from "kafka-wire/analysis";
 import { type CaptureEvent, decodeStreams } from "kafka-wire/capture";
 import type { StructShape } from "kafka-wire/json";
-import { findShape, messages, registry, ZERO_UUID } from "kafka-wire/messages";
+import { ApiKey, findShape, messages, registry, ZERO_UUID } from "kafka-wire/messages";
+import { decodeAll, selectMessages } from "../capture/support/events.ts";
+import { createBatch } from "../capture/support/frames.ts";
+import { request as buildRequest } from "../tools/cli/frames.ts";
 import { connectionEvent, decodeRecording, request, response } from "./events.ts";
 
 /** Returns the text of a line after its columns. */
@@ -125,5 +128,30 @@ describe("The line of a frame", () => {
     ].flatMap((event) => formatter.format(event));
     expect(lines.map((line) => line.split("\u001b[").slice(1).map((rest) => parseInt(rest))))
       .toEqual([[2, 0], [36, 0], [], [31, 0], [33, 0]]);
+  });
+});
+
+describe("The line of a frame with a long list", () => {
+  async function formatLine(frame: Uint8Array, width: number): Promise<string> {
+    const [event] = selectMessages(await decodeAll(frame));
+    return new EventFormatter({ width }).format(event!)[0]!;
+  }
+
+  it("counts every topic that it leaves out", async () => {
+    const topics = Array.from({ length: 50 }, (_, i) => ({ name: `orders-of-region-${i}` }));
+    const line = await formatLine(buildRequest(ApiKey.Metadata, 1, 1, { topics }), 160);
+    expect(line).toContain(`… ${topics.length - line.match(/orders-of/g)!.length} more`);
+  });
+
+  it("shows the records of each of many partitions", async () => {
+    const partitionData = Array.from({ length: 12 }, (_, index) => ({
+      index,
+      records: createBatch(...Array<string>(index + 2).fill("paid")),
+    }));
+    const message = { acks: 1, timeoutMs: 1, topicData: [{ name: "t", partitionData }] };
+    const line = await formatLine(buildRequest(ApiKey.Produce, 9, 1, message), 1_000);
+    for (const { index } of partitionData) {
+      expect(line).toContain(`t-${index} (${index + 2} records`);
+    }
   });
 });
