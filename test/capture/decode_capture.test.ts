@@ -145,6 +145,13 @@ describe("decodeCapture with imperfect packet captures", () => {
     ]);
   });
 
+  it("gives the same events for a late SYN, however the file is divided into chunks", async () => {
+    const [syn, synAck, ack, request, ...rest] = conversation(TWO_EXCHANGES);
+    const file = pcapFile([ack!, request!, syn!, synAck!, ...rest]);
+    const chunks = ReadableStream.from(times(file.length, (i) => file.slice(i, i + 1)));
+    expect(await describeCapture(file)).toEqual(await describeCapture(chunks));
+  });
+
   it("decodes a file up to a truncated last packet, and warns once", async () => {
     const whole = createCapture({ ...TWO_EXCHANGES, fin: false });
     const lines = await describeCapture(whole.subarray(0, whole.length - 30));
@@ -336,4 +343,29 @@ it("The observers of a log segment receive what was decoded before its source fa
   reading.observe(({ kind }) => batches += Number(kind === "batch"));
   await expect(Array.fromAsync(reading)).rejects.toThrow("The disk is gone");
   expect(batches).toBeGreaterThan(90);
+});
+
+describe("An observer of decodeCapture", () => {
+  it("sees a connection close before the statistics include later packets", async () => {
+    const later = conversation({ ...TWO_EXCHANGES, start: timeAt(60_000_000) });
+    const reading = decodeCapture(pcapFile([...conversation(TWO_EXCHANGES), ...later]), registry);
+    const ends: number[] = [];
+    reading.observe((event) => {
+      if (event.kind === "connection" && event.state === "closed") {
+        ends.push(reading.statistics.end!.seconds);
+      }
+    });
+    await Array.fromAsync(reading);
+    expect(ends[0]).toBeLessThan(later[0]!.t.seconds);
+  });
+
+  it("is only a few large batches ahead of the iteration", async () => {
+    const batch = createBatch("x".repeat(100_000));
+    const segment = concat(...times(10, () => batch));
+    const reading = decodeCapture(segment, registry, { records: "batches" });
+    let observed = 0;
+    reading.observe(({ kind }) => observed += kind === "batch" ? 1 : 0);
+    for await (const _ of reading) break;
+    expect(observed).toBeLessThan(5);
+  });
 });
