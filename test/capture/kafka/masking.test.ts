@@ -202,6 +202,13 @@ describe("The bytes of a frame show what its event shows", () => {
     expect(shown!.rawBytes).toEqual(frame);
   });
 
+  it("but not for credentials, even with showRecords", async () => {
+    const login = buildRequest(ApiKey.SaslAuthenticate, 1, 1, { authBytes: BYTES });
+    const [event] = await decode({ showRecords: true }, ["request", login]);
+    expect(event!.kind).toBe("message");
+    expect(toText(event!.rawBytes)).not.toContain(SECRET);
+  });
+
   it("but not for a corrupt batch, or for a credential in a copy of the metadata log", async () => {
     const corrupt = createBatch(SECRET).fill(7, 17, 21);
     const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: SECRET };
@@ -254,5 +261,13 @@ describe("A frame that we have masked is not taken for damage", () => {
     const frame = createTopics("orders").fill(0x1b, 15, 16);
     expect(await decodeAgain(["request", frame]))
       .toMatchObject([{ message: { topics: [{ name: "orders" }] } }]);
+  });
+});
+
+describe("A frame whose body starts with the byte of an asterisk", () => {
+  it("is not taken for a masked one", async () => {
+    const message = { replicaId: 0x2a2a_0001, topics: [] };
+    expect(await decodeSafely(["request", buildRequest(ApiKey.ListOffsets, 1, 1, message)]))
+      .toMatchObject([{ kind: "message", message }]);
   });
 });
