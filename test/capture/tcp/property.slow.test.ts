@@ -142,7 +142,7 @@ class TwoSided {
   readonly #tables: readonly [StreamModel, StreamModel] = [new StreamModel(), new StreamModel()];
   readonly #chunks: TcpChunk[] = [];
   readonly #emitted: [number, number] = [0, 0];
-  /** The position that each side last had acknowledged. */
+  /** The highest position that each side has had acknowledged. */
   readonly #acknowledged: [number, number] = [0, 0];
   #ms = 0;
 
@@ -171,8 +171,9 @@ class TwoSided {
     this.#tables[side].take(at, data, hole);
     this.#ms += random.below(10) / 10;
     const other = side === 0 ? 1 : 0;
-    this.#acknowledged[other] = random.below(this.#emitted[other] + 30);
-    const ack = inside(this.#initial[other] + 1 + this.#acknowledged[other]);
+    const acknowledged = random.below(this.#emitted[other] + 30);
+    this.#acknowledged[other] = Math.max(this.#acknowledged[other], acknowledged);
+    const ack = inside(this.#initial[other] + 1 + acknowledged);
     const seq = inside(this.#initial[side] + 1 + at);
     this.#push({ side, seq, ack, data, hole, ms: this.#ms });
     return true;

@@ -1,4 +1,4 @@
-// Runs the README's commands for Deno in a copy of the sources, without node_modules or Node.
+// Runs the documented commands for Deno in a copy of the sources, without node_modules or Node.
 
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -9,7 +9,8 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { ENTRY_POINTS } from "../../support/alias.ts";
 import { DENO, Program } from "../../support/program.ts";
 
-const [, flags, main] = /^deno (run .+) (\S+) serve /m.exec(readFileSync("README.md", "utf8"))!;
+const guide = readFileSync("docs/guide/runtimes.md", "utf8");
+const [, flags, main] = /`deno (run .+) (\S+) serve`/.exec(guide)!;
 
 /** The copy is outside the repository, because Deno also looks for packages in parent folders. */
 function createClone() {
