@@ -130,7 +130,7 @@ export class FrameDecoder {
     }
     const hasTags = header.headerVersion === FLEXIBLE_REQUEST_HEADER;
     const tagsStart = hasTags ? findRequestBody(frame.bytes, 1) : undefined;
-    const isMasked = wasMasked(frame.bytes, tagsStart, bodyStart);
+    const isMasked = wasMasked(frame.bytes, tagsStart, bodyStart) && !this.#hasNoFields(header);
     // The header of an incomplete frame may be incomplete too, which does not make it doubtful.
     if ((frame.holeCause || isMasked) && api) delete (header as Mutable<ApiHeader>).guessed;
     const { event, body, skippedAcks } = this.decodeFrame(frame, {
@@ -222,6 +222,13 @@ export class FrameDecoder {
   describeOrphan(frame: Frame): FrameDraft {
     const hasHeader = frame.bytes.length >= RESPONSE_HEADER_END;
     return this.#describeUnknown(frame, "response", hasHeader ? "orphan" : "short-header");
+  }
+
+  /** Returns whether a request has an empty body, so that only trailing bytes can be masked. */
+  #hasNoFields({ apiKey, apiVersion }: ApiHeader): boolean {
+    const codec = this.#findCodec(apiKey, "request");
+    return codec !== undefined &&
+      !(decodeBody(codec, new Uint8Array(0), apiVersion, this.#limits) instanceof DecodeError);
   }
 
   /** Returns whether a broker rejected a newer ApiVersions request with a v0 response (KIP-511). */
