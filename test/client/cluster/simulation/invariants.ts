@@ -586,7 +586,8 @@ export class InvariantChecker {
       );
       this.#clusterId = view.clusterId;
     }
-    if (view.generation !== this.#epochView?.generation) this.#checkEpochs(view);
+    // A new leader in a Produce or Fetch response changes the view, but not its generation.
+    if (view !== this.#epochView) this.#checkEpochs(view);
   }
 
   #checkEpochs(view: ClusterView): void {
