@@ -389,6 +389,15 @@ describe("a static classic member", () => {
     const [first, ...others] = reader.requests("SyncGroup");
     expect(others).toMatchObject([{ memberId: first.memberId }]);
   });
+
+  scenario("gets a topic that it has added while it had no member ID", async (t) => {
+    const reader = await join(t, { ...EAGER, groupInstanceId: "a" });
+    // The coordinator still knows the instance, as it does if the response to a join is lost.
+    t.fail("JoinGroup", ErrorCode.UNKNOWN_MEMBER_ID);
+    await reader.consumer.subscribe(["orders", "refunds"]);
+    await t.until(() => reader.consumer.assignment().some(({ topic }) => topic === "refunds"));
+    expect(reader.requests("JoinGroup").map(({ memberId }) => memberId)).toContain("");
+  }, TWO_TOPICS);
 });
 
 describe("a static classic member that restarts", () => {

@@ -66,9 +66,9 @@ export class ClassicMembership extends Membership {
   #needsJoin = true;
   #lastJoin: Promise<void> = Promise.resolve();
   /**
-   * Whether this static member has restarted, and its first join will return an assignment that is
-   * out of date (see `#isOldAssignmentOutdated`). The member then ignores that assignment and joins
-   * again, which starts a rebalance.
+   * Whether this static member's next join will return an assignment that is out of date (see
+   * `#isOldAssignmentOutdated`). The member then ignores that assignment and joins again, which
+   * starts a rebalance.
    */
   #hasOldAssignment = false;
   /** The topics and the session timeout of the last successful join. */
@@ -308,12 +308,12 @@ export class ClassicMembership extends Membership {
     const { context, subscription, assignment, rebalancer } = this.components;
     const { groupId, groupInstanceId, coordinator, term } = this;
     const { maxPollIntervalMs, requestTimeoutMs, clientRack } = context.settings;
-    // A static member that has restarted gets its old assignment back, so check whether that is
-    // still right. Check before every attempt at the first join. An earlier check may have passed
-    // only because a rebalance was under way, and after a failover the new coordinator may know
-    // nothing of that rebalance.
-    this.#hasOldAssignment ||= !this.#joined && groupInstanceId !== null &&
-      await this.#isOldAssignmentOutdated();
+    // A static member that has restarted, or has lost its member ID, gets its old assignment back,
+    // so check whether that is still right. Check before every attempt. An earlier check may have
+    // passed only because a rebalance was under way, and after a failover the new coordinator may
+    // know nothing of that rebalance.
+    const isReturning = groupInstanceId !== null && (!this.#joined || this.#memberId === "");
+    this.#hasOldAssignment ||= isReturning && await this.#isOldAssignmentOutdated();
     if (term !== this.term) return;
     const { topics } = subscription;
     const { sessionTimeoutMs } = this.#config.values;
@@ -388,9 +388,9 @@ export class ClassicMembership extends Membership {
   }
 
   /**
-   * Returns whether the assignment from before this static member's restart is out of date. The
-   * coordinator returns that assignment without a rebalance, so the member checks for itself, with
-   * DescribeGroups. The assignment is out of date in these cases:
+   * Returns whether the assignment that this static member had under its last ID is out of date.
+   * The coordinator returns that assignment without a rebalance, so the member checks for itself,
+   * with DescribeGroups. The assignment is out of date in these cases:
    *
    * - The member now subscribes to other topics.
    * - A partition has no owner, because it is new, or because the member was releasing it.
