@@ -99,7 +99,8 @@ function hasOwnCause(
 /**
  * A batch that may be in the log cannot be renumbered after a gap in its sequence. The batches ahead
  * of it fail too, or they could end up behind it. Only a record that has failed for another cause, or
- * that the log has lost, leaves a gap. So does a batch that a new size limit has split.
+ * that the log has lost, leaves a gap. So does a batch that a new size limit has split. A broker that
+ * has lost the producer's state accepts any batch, and one that has been overtaken must fail too.
  */
 function followsGap(
   earlier: readonly HistoryEvent[],
@@ -114,8 +115,13 @@ function followsGap(
   const isUncertain =
     own.some((it) => it.atMs === failed.atMs && it.sent === "maybe" && hasSameCause(it)) ||
     select(earlier, "interrupted").some((it) => it.client === client && it.atMs >= startMs);
+  const later = sends.slice(sends.findIndex(({ id }) => id === failed.id) + 1);
+  const isOvertaken = select(earlier, "acknowledged")
+    .some(({ id, atMs }) => atMs === failed.atMs && later.some((it) => it.id === id));
+  const hasLostState = select(earlier, "truncated", "deleted").length > 0;
+  if (hasLostState && isOvertaken) return true;
   return isUncertain && (
-    !own.every(hasSameCause) || select(earlier, "truncated", "deleted").length > 0 ||
+    !own.every(hasSameCause) || hasLostState ||
     select(earlier, "limited").some(({ atMs }) => atMs >= startMs)
   );
 }

@@ -267,8 +267,17 @@ class QueueChecker {
       holding.lostMs = atMs;
       for (const delivery of holding.deliveries) delivery.isResolved = true;
       if (!this.#history.isUndisturbed) continue;
+      if (this.#mayExpire(client, holding.item.deliveryCount)) continue;
       this.#report("wastedDelivery", `${name} has lost ${holding.item.name} at ${atMs} ms`);
     }
+  }
+
+  /**
+   * Records that were locked for one batch can come back together, and each then needs a batch of
+   * its own. Without renewals, their locks cannot last for all of those.
+   */
+  #mayExpire({ batching }: Client, deliveryCount: number): boolean {
+    return !!this.#history.forbidsRenewals && !!batching && deliveryCount > 1;
   }
 
   #request(client: Client, event: EventOf<"requested">): void {
@@ -375,6 +384,7 @@ class QueueChecker {
           : isClosing && client.hasLeftLoop || (isClosing || isUnsubscribed) && !isAlone;
         if (isExcused && deliveryCount >= deliveryLimit) item.isAbandoned ||= client.hasLeftLoop;
         if (isExcused || !this.#isVisible(item)) continue;
+        if (releasedMs === undefined && this.#mayExpire(client, deliveryCount)) continue;
         const what = `delivery ${deliveryCount} of ${item.name} at ${respondedMs} ms`;
         this.#report("wastedDelivery", `${name} has acquired ${what}, but not started it`);
       }

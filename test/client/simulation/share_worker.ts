@@ -148,6 +148,7 @@ export class WorkQueue {
         .map((it) => ({ ...it, partition: toNumber(it) })),
       deliveryLimit: this.#deliveryLimit,
       readsUncommitted: this.#readsUncommitted,
+      forbidsRenewals: !this.renewsLocks,
       isUndisturbed: world.isUndisturbed,
       hasStopped: this.hasStopped,
       states,
