@@ -397,6 +397,8 @@ describe("a static classic member", () => {
     await reader.consumer.subscribe(["orders", "refunds"]);
     await t.until(() => reader.consumer.assignment().some(({ topic }) => topic === "refunds"));
     expect(reader.requests("JoinGroup").map(({ memberId }) => memberId)).toContain("");
+    // Only the first join and the one without an ID need the check.
+    expect(reader.requests("DescribeGroups")).toHaveLength(2);
   }, TWO_TOPICS);
 });
 

@@ -116,12 +116,14 @@ function followsGap(
     own.some((it) => it.atMs === failed.atMs && it.sent === "maybe" && hasSameCause(it)) ||
     select(earlier, "interrupted").some((it) => it.client === client && it.atMs >= startMs);
   const later = sends.slice(sends.findIndex(({ id }) => id === failed.id) + 1);
-  const isOvertaken = select(earlier, "acknowledged")
-    .some(({ id, atMs }) => atMs === failed.atMs && later.some((it) => it.id === id));
-  const hasLostState = select(earlier, "truncated", "deleted").length > 0;
-  if (hasLostState && isOvertaken) return true;
+  const isOvertaken = select(earlier, "acknowledged").some(({ id, atMs, topic, partition }) =>
+    atMs === failed.atMs && later.some((it) => it.id === id) &&
+    select(earlier, "truncated", "deleted")
+      .some((it) => it.topic === topic && (it.type === "deleted" || it.partition === partition))
+  );
+  if (isOvertaken) return true;
   return isUncertain && (
-    !own.every(hasSameCause) || hasLostState ||
+    !own.every(hasSameCause) || select(earlier, "truncated", "deleted").length > 0 ||
     select(earlier, "limited").some(({ atMs }) => atMs >= startMs)
   );
 }

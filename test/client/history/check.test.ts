@@ -170,6 +170,20 @@ describe("checkHistory, for the causes of failures", () => {
       [],
     );
   });
+
+  it("accepts an overtaken record only if that partition's log has been truncated", () => {
+    const [sent, failed] = fail("a", OUT_OF_ORDER_SEQUENCE_NUMBER);
+    const overtaking = write("b", 0, { details: DETAILS });
+    const checkAfter = (partition: number, others: Observation[]) => {
+      const cut = { type: "truncated", topic: "in", partition, offset: 0, endOffset: 0 } as const;
+      const events = [{ ...cut, removed: [] }, sent!, ...others, failed!]
+        .map((event) => ({ ...event, atMs: 0 }));
+      return checkHistory({ events, logs: [toLog("in", "b")], groups: [] }).map((it) => it.kind);
+    };
+    expect(checkAfter(0, overtaking)).not.toContain("wrongCause");
+    expect(checkAfter(1, overtaking)).toContain("wrongCause");
+    expect(checkAfter(0, [])).toContain("wrongCause");
+  });
 });
 
 describe("checkHistory, for a topic that is created again", () => {

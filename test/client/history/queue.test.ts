@@ -149,6 +149,16 @@ describe("checkQueue", () => {
   const BATCHES: Step = { type: "loopStarted", client: "a", concurrency: 1, batching };
   const batch = (size: number) => ({ type: "batchStarted", client: "a", size } as const);
 
+  it("lets a lock expire only for a batch's redelivery that is neither renewable nor the last", () => {
+    const lose = (steps: Step[], forbidsRenewals = true) =>
+      check([steps, LOST], { ...UNDISTURBED, forbidsRenewals });
+    expect(lose([BATCHES, fetch(2)])).toEqual([]);
+    expect(lose([BATCHES, fetch(2)], false)).toContain("wastedDelivery");
+    for (const steps of [[fetch(2)], [BATCHES, fetch(1)], [BATCHES, fetch(5)]]) {
+      expect(lose(steps)).toContain("wastedDelivery");
+    }
+  });
+
   it("bounds a batch, and wants a redelivery in one of its own", () => {
     const checkBatch = (size: number, deliveryCount: number) =>
       check([BATCHES, fetch(deliveryCount), batch(size), deliver(deliveryCount)], {

@@ -274,10 +274,13 @@ class QueueChecker {
 
   /**
    * Records that were locked for one batch can come back together, and each then needs a batch of
-   * its own. Without renewals, their locks cannot last for all of those.
+   * its own. Without renewals, their locks cannot last for all of those. That does not excuse a last
+   * delivery that Kafka has sent by itself.
    */
   #mayExpire({ batching }: Client, deliveryCount: number): boolean {
-    return !!this.#history.forbidsRenewals && !!batching && deliveryCount > 1;
+    const { forbidsRenewals, deliveryLimit } = this.#history;
+    const isSentAlone = deliveryCount >= deliveryLimit && deliveryLimit >= MIN_DELIVERY_LIMIT;
+    return !!forbidsRenewals && !!batching && deliveryCount > 1 && !isSentAlone;
   }
 
   #request(client: Client, event: EventOf<"requested">): void {
