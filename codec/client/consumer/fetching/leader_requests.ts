@@ -157,6 +157,7 @@ export async function findEnds(
   const queries = partitions.map((it) => ({ ...it, leaderEpoch: -1, timestamp }));
   const isMissing = (partition: TopicPartition) => !ends.has(formatPartition(partition));
   const unanswered = new Set(queries);
+  const level = getEndLevel(context);
   const work = {
     action: "find the ends of the partitions",
     // `retry` reads this each time that it explains a stall. The cause is a leader that has not
@@ -172,7 +173,9 @@ export async function findEnds(
     await Promise.all(
       groupByLeader(context.cluster.view, remaining).map(async ({ route, topics }) => {
         const ofLeader = topics.flatMap(({ partitions }) => partitions);
-        const results = await listOffsets(context, route, ofLeader, timeoutMs).catch(toClientError);
+        const results = await listOffsets(context, route, ofLeader, timeoutMs, level).catch(
+          toClientError,
+        );
         for (const query of ofLeader) {
           if (!(results instanceof ClientError)) unanswered.delete(query);
           const result = getResult(results, query);
@@ -212,6 +215,15 @@ export function describeReadError(
   const action = `read ${describePartition({ topic, partition })}` +
     (offset === undefined ? "" : ` at offset ${offset}`);
   return addContext(action, error, { topic, partition, offset });
+}
+
+/**
+ * Returns the isolation level for the ends that `until` and `from` refer to. `until: "end"` needs
+ * the high watermark, or it would miss the records behind an open transaction.
+ */
+export function getEndLevel(context: ConsumerContext): 0 | 1 {
+  const { until } = context.settings;
+  return until === "end" ? IsolationLevel.READ_UNCOMMITTED : getIsolationLevel(context);
 }
 
 function getIsolationLevel({ settings }: ConsumerContext): 0 | 1 {

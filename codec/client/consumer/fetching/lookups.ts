@@ -8,6 +8,7 @@ import type { EpochOffset } from "./leader_epochs.ts";
 import {
   describeReadError,
   findEpochEnds,
+  getEndLevel,
   getResult,
   listOffsets,
   type Results,
@@ -127,7 +128,7 @@ export class Lookups {
    * are read from a follower. The end is also needed to check that the records which the group's
    * commit lists as finished exist in the log (see `CommitState.checkLogEnd`).
    */
-  refreshEnds(
+  async refreshEnds(
     nodeId: number,
     partitions: Partitions,
     isFull: (partition: FetchingPartition) => boolean,
@@ -145,7 +146,15 @@ export class Lookups {
       !waits.findError(it) || isFull(it) || it.isProvisional;
     const onResult = (it: FetchingPartition, end: EpochOffset) =>
       positions.handleLogEnd(it, end.offset);
-    return this.#apply(partitions, sending, onResult, isProgress);
+    await this.#apply(partitions, sending, onResult, isProgress);
+    // If the log now ends before the offset at which `until` stops, stop at the new end. That is
+    // safe because ListOffsets reports a lower end only if the records are really gone (KIP-207).
+    // It takes a second request, because the first may have stopped at an open transaction.
+    const short = partitions.filter(({ end, stopOffset = 0n }) => (end.offset ?? 0n) < stopOffset);
+    if (short.length === 0) return;
+    const [queries, level] = [short.map(toEndQuery), getEndLevel(context)];
+    const checking = listOffsets(context, { node: nodeId }, queries, undefined, level);
+    await this.#apply(short, checking, (it, end) => it.stopAt(end.offset), isProgress);
   }
 
   /**

@@ -2,7 +2,7 @@ import { describePartition, type TopicPartition } from "../../cluster/partitions
 import { toPartitionRoute } from "../../cluster/routes.ts";
 import { THROTTLE_GRACE_MS } from "../../cluster/wait_causes.ts";
 import type { BrokerTask, Wait } from "../../context/status.ts";
-import type { ClientError } from "../../errors/client_error.ts";
+import { ClientError } from "../../errors/client_error.ts";
 import type { Assignment } from "../assignment.ts";
 import type { ConsumerContext } from "../options.ts";
 import type { FetchingPartition } from "../partition_access.ts";
@@ -19,6 +19,8 @@ export class Waits {
    * empty because of a quota.
    */
   readonly #waits = new WeakMap<TopicPartition, Wait>();
+  /** For `until`, the first offset of each partition's oldest open transaction, when last seen. */
+  readonly #transactions = new WeakMap<TopicPartition, { offset: bigint; sinceMs: number }>();
 
   constructor(context: ConsumerContext, assignment: Assignment<FetchingPartition>) {
     this.#context = context;
@@ -40,6 +42,33 @@ export class Waits {
 
   delete(partition: FetchingPartition): void {
     this.#waits.delete(partition);
+  }
+
+  /** Notes that a Fetch has found an open transaction at `offset`. */
+  noteTransaction(partition: FetchingPartition, offset: bigint, nowMs: number): void {
+    if (offset === this.#transactions.get(partition)?.offset) return;
+    this.#transactions.set(partition, { offset, sinceMs: nowMs });
+  }
+
+  /**
+   * Returns the stall of a partition that has nothing to deliver before the offset at which `until`
+   * stops, because of a transaction that has been open since `cutoffAtMs`.
+   */
+  explainTransaction(cutoffAtMs: number): ClientError | undefined {
+    for (const it of this.#assignment) {
+      const { offset, sinceMs = Infinity } = this.#transactions.get(it) ?? {};
+      const isHeld = sinceMs <= cutoffAtMs && offset === it.end.offset && !it.isBehind;
+      if (!isHeld || it.isFetched || !it.buffer?.isEmpty || this.#assignment.isPaused(it)) continue;
+      return new ClientError(`the transaction at offset ${offset} is still open`, {
+        reason: "STALLED",
+        action: `read ${describePartition(it)} to its end`,
+        advice: 'Wait for it to end. To leave out all records from there on, use until: "stable".',
+        topic: it.topic,
+        partition: it.partition,
+        offset,
+      });
+    }
+    return undefined;
   }
 
   /** Lists the waiting partitions, including those whose broker is overdue with a response. */
