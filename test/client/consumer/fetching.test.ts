@@ -13,7 +13,13 @@ import { type Deployment, ONE_BROKER, ONE_PARTITION, P0, P1, scenario } from "..
 import { range } from "../../support/lists.ts";
 import { hang } from "../../support/promises.ts";
 import { slowUnless, splitSweep } from "../../support/slow.ts";
-import { EAGER, encodeOffsets, encodeRecords, replaceTopic } from "./fixtures.ts";
+import {
+  appendTransactions,
+  EAGER,
+  encodeOffsets,
+  encodeRecords,
+  replaceTopic,
+} from "./fixtures.ts";
 
 const ONE_BATCH_PER_FETCH = { maxPartitionFetchBytes: 1 };
 
@@ -29,18 +35,6 @@ function editFetches(t: Deployment, edit: (partition: number, offset: number) =>
     }
     return response;
   });
-}
-
-/** Appends `r` as a record of one transactional producer, and `C` and `A` as its markers. */
-function appendTransactions(t: Deployment, script: string, producerId = 7n): void {
-  const producer = { producerId, producerEpoch: 0, isTransactional: true };
-  let baseSequence = 0;
-  for (const step of script) {
-    const key = Uint8Array.of(0, 0, 0, step === "C" ? 1 : 0);
-    const marker = { isControl: true, records: [{ key, value: new Uint8Array(6), timestamp: 0n }] };
-    const init = step === "r" ? { baseSequence: baseSequence++ } : marker;
-    t.log().append(encodeOffsets([0], { ...producer, ...init }));
-  }
 }
 
 describe("a consumer without a group", () => {
@@ -171,7 +165,7 @@ describe("gaps in a log", () => {
     t.append(5);
     appendTransactions(t, "rrr");
     const reader = await t.start({ autoOffsetReset: "latest" });
-    expect(await t.readAll()).toEqual(range(0, 5));
+    expect(await t.readAll({ until: "stable" })).toEqual(range(0, 5));
     await t.sleep(3_000);
     expect(reader.consumer.assignment()[0]).toMatchObject({ position: 5n, lag: 0n });
     appendTransactions(t, "C");
@@ -537,14 +531,6 @@ describe("a position that is no longer in the log", () => {
     editFetches(t, (partition) => partition === 0 && isStale() ? outOfRange : {});
     const reader = await t.start(EAGER);
     await t.untilEqual(() => t.committed(), 10);
-    expect(reader.offsets()).toEqual([8, 9]);
-  });
-
-  scenario("is not assumed if the committed epoch is from another cluster", async (t) => {
-    t.append(10);
-    t.cluster.offsets.commit("g", { ...P0, offset: 8n, leaderEpoch: 99, metadata: "" });
-    const reader = await t.start(EAGER);
-    await t.untilEqual(() => t.committed(), 10, 30_000);
     expect(reader.offsets()).toEqual([8, 9]);
   });
 

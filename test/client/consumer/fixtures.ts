@@ -37,6 +37,18 @@ export function encodeOffsets(offsets: number[], init?: Partial<BatchInit>): Uin
   return encodePlainBatch({ baseOffset: records[0]?.offset ?? 0n, records, ...init });
 }
 
+/** Appends `r` as a record of one transactional producer, and `C` and `A` as its markers. */
+export function appendTransactions(t: Deployment, script: string, producerId = 7n): void {
+  const producer = { producerId, producerEpoch: 0, isTransactional: true };
+  let baseSequence = 0;
+  for (const step of script) {
+    const key = Uint8Array.of(0, 0, 0, step === "C" ? 1 : 0);
+    const marker = { isControl: true, records: [{ key, value: new Uint8Array(6), timestamp: 0n }] };
+    const init = step === "r" ? { baseSequence: baseSequence++ } : marker;
+    t.log().append(encodeOffsets([0], { ...producer, ...init }));
+  }
+}
+
 /** Returns the records of a batch without its header, as a decompressor would. */
 export function encodeRecords(records: BatchInit["records"]): Uint8Array {
   return encodePlainBatch({ records }).subarray(V2_HEADER_SIZE);

@@ -53,6 +53,16 @@ describe("a record", () => {
       .toEqual([[0, oldId], [1, oldId], [0, getTopicId(t)]]);
   });
 
+  test("keeps them in a spread copy and in a structured clone", async (t) => {
+    t.moveLeader();
+    t.append(1);
+    const { records } = await t.start();
+    await t.untilEqual(() => records.length, 1);
+    const position = { offset: 1n, leaderEpoch: 1, topicId: getTopicId(t) };
+    expect([{ ...records[0]! }, structuredClone(records[0]!)].map(after))
+      .toEqual([position, position]);
+  });
+
   test("has them again after a retry, and in a share group", async (t) => {
     t.moveLeader();
     t.append(1);
@@ -253,6 +263,22 @@ describe("a stored position", () => {
     await t.sleep(1_000);
     expect(reader.offsets()).toEqual([6]);
   });
+
+  for (const enableAutoCommit of [false, true]) {
+    test(`of an earlier topic is stored as the start by ${enableAutoCommit ? "close" : "commit"}`, async (t) => {
+      const stored = await readFive(t);
+      replaceTopic(t, 8);
+      t.setCommitted(8);
+      const consumer = await t.connectConsumer({
+        groupId: "g",
+        partitions: [P0],
+        enableAutoCommit,
+      });
+      consumer.seek(P0, stored);
+      await (enableAutoCommit ? consumer.close() : consumer.commit());
+      expect(t.committed()).toBe(0);
+    });
+  }
 
   test("names the field that is wrong", async (t) => {
     const { consumer } = await startPaused(t);

@@ -123,7 +123,7 @@ export async function findEpochEnds(
     topics: nestByTopic(partitions, (it) => ({
       partition: it.partition,
       currentLeaderEpoch: it.replicas.leaderEpoch,
-      leaderEpoch: it.epochs.findBefore(it.buffer!.fetchOffset),
+      leaderEpoch: it.fetchEpoch,
     }), (topic, partitions) => ({ topic, partitions })),
   };
   const { versions } = await context.client.ready(route, {
@@ -131,9 +131,9 @@ export async function findEpochEnds(
   });
   if (!versions[ApiKey.OffsetForLeaderEpoch]) {
     // Some other implementations of Kafka report leader epochs, but lack this API. Act as if the
-    // leader did not know the epoch, which skips the check for truncation.
-    const unknown = { errorCode: ErrorCode.NONE, leaderEpoch: -1, endOffset: -1n };
-    return new Map(partitions.map(({ key }) => [key, unknown]));
+    // leader knew the epoch but not its end, which skips the checks of the position.
+    const unchecked = { errorCode: ErrorCode.NONE, endOffset: -1n };
+    return new Map(partitions.map((it) => [it.key, { ...unchecked, leaderEpoch: it.fetchEpoch }]));
   }
   const { topics } = await context.call(OffsetForLeaderEpoch, request, route);
   return new Map(

@@ -2,7 +2,7 @@ import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { IsolationLevel, OffsetSpec } from "../../../protocol/enums.ts";
 import { toClientError } from "../../errors/causes.ts";
 import { ClientError } from "../../errors/client_error.ts";
-import { createNotListedError } from "../../errors/response_errors.ts";
+import { createInferredError, createNotListedError } from "../../errors/response_errors.ts";
 import type { FetchingPartition } from "../partition_access.ts";
 import type { EpochOffset } from "./leader_epochs.ts";
 import {
@@ -16,13 +16,6 @@ import {
 import type { FetchComponents, Responses } from "./responses.ts";
 import { takeSnapshot } from "./snapshot.ts";
 
-/**
- * How many times to refresh the metadata if it shows a lower leader epoch than the one that was
- * committed with the offset. Usually the metadata is just stale. But if the offset was copied from
- * another cluster, the leader may never reach that epoch, so the consumer has to go ahead in the
- * end.
- */
-const MAX_STALE_LEADER_RETRIES = 10;
 /**
  * How many times to refresh the metadata before a missing partition is reported as an error. One
  * response is not enough, because a broker's metadata can lag behind.
@@ -107,18 +100,25 @@ export class Lookups {
 
   /** Checks that a new leader has the records up to each position (KIP-320). */
   validatePositions(nodeId: number, partitions: Partitions): Promise<void> {
-    const { context, positions } = this.#components;
+    const { context, positions, waits } = this.#components;
     const sending = findEpochEnds(context, { node: nodeId }, partitions);
     return this.#apply(partitions, sending, (partition, { endOffset, leaderEpoch }) => {
-      const { epochs, buffer, replicas } = partition;
-      // If our position has a higher epoch than this leader, the metadata is probably stale, and
-      // the broker is a former leader. It could report the offset as out of range and cause a
-      // reset, so wait for newer metadata.
-      const isStale = epochs.findBefore(buffer!.fetchOffset) > replicas.leaderEpoch;
-      if (isStale && replicas.failures < MAX_STALE_LEADER_RETRIES) {
-        context.cluster.refreshMetadata().catch(() => {});
-        this.#responses.backOff(partition);
-      } else positions.handleEpochEnd(partition, { offset: endOffset, leaderEpoch });
+      const { fetchEpoch, replicas } = partition;
+      if (!partition.isAheadOfLeader || leaderEpoch >= fetchEpoch) {
+        return positions.handleEpochEnd(partition, { offset: endOffset, leaderEpoch });
+      }
+      // The broker may be a former leader that has not noticed its successor, so wait for newer
+      // metadata. If none comes, the position is from another log.
+      const nowMs = context.clock.nowMs();
+      const sinceMs = replicas.noteMissingEpoch(nowMs);
+      if (nowMs >= sinceMs + context.settings.defaultApiTimeoutMs) {
+        return positions.handleForeignEpoch(partition);
+      }
+      const problem = `the position has the leader epoch ${fetchEpoch}, and the leader only ` +
+        `${replicas.leaderEpoch}. Either the leader lags, or the position is from another log`;
+      waits.add(partition, sinceMs, createInferredError(ErrorCode.UNKNOWN_LEADER_EPOCH, problem));
+      context.cluster.refreshMetadata().catch(() => {});
+      this.#responses.backOff(partition);
     });
   }
 
