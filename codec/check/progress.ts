@@ -7,7 +7,7 @@ import type { LedPartition } from "../client/admin/offsets.ts";
 import { formatPartition } from "../client/cluster/partitions.ts";
 import { toClientError } from "../client/errors/causes.ts";
 import { ClientError, isTransient } from "../client/errors/client_error.ts";
-import { hasDefaultReset, RESET_ADVICE } from "../client/share_consumer/start_offsets.ts";
+import { hasDefaultReset, RESET_ADVICE } from "../client/share_consumer/group_start.ts";
 import { CoordinatorType, IsolationLevel, OffsetSpec } from "../protocol/enums.ts";
 import { formatList } from "../protocol/format_list.ts";
 import { escapeControls } from "../protocol/wire/escape.ts";

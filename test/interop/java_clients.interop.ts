@@ -3,12 +3,12 @@
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import {
-  type ClientEvent,
   connectAdmin,
   connectCluster,
   connectConsumer,
   connectProducer,
   connectShareConsumer,
+  type ShareConsumer,
 } from "../../mod.ts";
 import { checkCluster } from "../../codec/check/mod.ts";
 import {
@@ -208,28 +208,29 @@ it("the share consumer accepts, releases and rejects committed records, and leav
     .toMatchObject({ recordsAccepted: 3, recordsReleased: 1, recordsRejected: 1, locksLost: 0 });
 });
 
-it("a new share group gets an old job, and a topic that is added to it causes a warning", async () => {
+it("a new share group gets an old job, and check notices one that skips them", async () => {
   const [groupId, first, topic] = ["new-workers", "first-jobs", "added-jobs"];
   await createTopics(1, first, topic);
   await Promise.all([produce(first, ["key:old"]), produce(topic, ["key:skipped"])]);
-  const options = { bootstrapServers: address, groupId, topics: [first, topic] };
+  const options = { bootstrapServers: address, groupId, topics: [topic] };
   const listFindings = async () => (await checkCluster(options)).findings.map((it) => it.title);
-  const warnings: string[] = [];
-  const onEvent = ({ level, type }: ClientEvent) => level === "warn" && warnings.push(type);
-  await using consumer = await connectShareConsumer({ ...options, topics: [first], onEvent });
   const jobs: string[] = [];
-  const running = consumer.forEach((record) => void jobs.push(record.text()));
-  await eventually(() => expect([jobs, warnings]).toEqual([["old"], []]), 60_000);
-  await consumer.subscribe(options.topics);
-  await eventually(() => expect(warnings).toEqual(["noStartOffset"]), 60_000);
+  const read = (it: ShareConsumer) => it.forEach((record) => void jobs.push(record.text()));
+  await using consumer = await connectShareConsumer({
+    ...options,
+    groupId: "all",
+    topics: [first],
+  });
+  await using skipping = await connectShareConsumer({ ...options, autoOffsetReset: "latest" });
+  const loops = [read(consumer), read(skipping)];
+  await eventually(() => expect(jobs).toEqual(["old"]), 60_000);
   const title = `Share group "${groupId}" has no start offset in ${topic}-0`;
-  expect(await listFindings()).toContain(title);
+  await eventually(async () => expect(await listFindings()).toContain(title), 60_000);
 
   await using admin = await connectAdmin({ bootstrapServers: address });
   await admin.alterConfigs({ group: groupId }, { "share.auto.offset.reset": "latest" });
   expect(await listFindings()).not.toContain(title);
-  await consumer.close();
-  await running;
+  await Promise.all([consumer.close(), skipping.close(), ...loops]);
   expect(jobs).toEqual(["old"]);
 });
 

@@ -1,7 +1,9 @@
-// Where a new share group starts, on a broker that has never had one.
+// Where a new share group starts, on three brokers with ACLs that have never had one.
 
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
+import { AclOperation, CreateAcls } from "../../codec/protocol/catalog/mod.ts";
+import { AclPatternType, AclPermissionType, AclResourceType } from "../../codec/protocol/enums.ts";
 import {
   type ClientEvent,
   connectAdmin,
@@ -10,76 +12,140 @@ import {
   type ShareConsumerOptions,
 } from "../../mod.ts";
 import { range } from "../support/lists.ts";
-import { Broker } from "./broker.ts";
+import { Cluster } from "./broker.ts";
 import { eventually } from "./eventually.ts";
 
 const PARTITIONS = 6;
+const WAIT_MS = 90_000;
 
-const broker = await Broker.start();
-const bootstrapServers = `127.0.0.1:${broker.port}`;
-const ALICE = {
-  bootstrapServers: `127.0.0.1:${broker.ports.saslPlaintext}`,
+const cluster = await Cluster.start({
+  KAFKA_EXTRA: [
+    "listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+    "sasl.enabled.mechanisms=PLAIN",
+    "sasl.mechanism.inter.broker.protocol=PLAIN",
+    "listener.name.plaintext.plain.sasl.jaas.config=org.apache.kafka.common.security.plain." +
+    'PlainLoginModule required username="admin" password="secret" user_admin="secret" user_alice="secret";',
+    "allow.everyone.if.no.acl.found=false",
+  ].join("\n"),
+});
+const login = (username: string) => ({
+  bootstrapServers: cluster.ports.map((port) => `127.0.0.1:${port}`),
   tls: false,
-  sasl: { mechanism: "PLAIN", username: "alice", password: "alice-secret" },
-} as const;
+  sasl: { mechanism: "PLAIN", username, password: "secret" },
+} as const);
+const admin = await connectAdmin(login("admin"));
 
-/** Creates a topic with 60 jobs. Alice may only read it, and the group of the same name. */
-async function createQueue(name: string): Promise<void> {
-  await using admin = await connectAdmin({ bootstrapServers });
-  await admin.createTopics([{ name, partitions: PARTITIONS }]);
-  const grant = ["--add", "--allow-principal", "User:alice", "--operation", "Read"];
-  const resources = ["--topic", name, "--group", name];
-  await broker.tool("acls", "--bootstrap-server", bootstrapServers, ...grant, ...resources);
-  await send(name, range(60));
+/** Lets alice do something with the topics or the group whose names start with `resourceName`. */
+async function grant(type: "TOPIC" | "GROUP", resourceName: string, operation: number) {
+  const { results } = await admin.call(CreateAcls, {
+    creations: [{
+      resourceType: AclResourceType[type],
+      resourceName,
+      resourcePatternType: AclPatternType.PREFIXED,
+      principal: "User:alice",
+      host: "*",
+      operation,
+      permissionType: AclPermissionType.ALLOW,
+    }],
+  });
+  expect(results[0]!.errorCode).toBe(0);
 }
 
 async function send(topic: string, jobs: readonly number[]): Promise<void> {
-  await using producer = await connectProducer({ bootstrapServers });
+  await using producer = await connectProducer(login("admin"));
   await producer.sendAll(jobs.map((it) => ({ topic, partition: it % PARTITIONS, value: `${it}` })));
 }
 
+async function createQueue(name: string, jobs: readonly number[]): Promise<void> {
+  await admin.createTopics([{ name, partitions: PARTITIONS, replicationFactor: 3 }]);
+  await send(name, jobs);
+}
+
 /** Starts twelve workers at once. */
-async function startWorkers(name: string, options: Partial<ShareConsumerOptions>) {
-  const [jobs, warnings] = [new Set<number>(), new Set<string>()];
-  const onEvent = ({ level, type }: ClientEvent) => level === "warn" && warnings.add(type);
-  const all = { bootstrapServers, groupId: name, topics: [name], onEvent, ...options };
+async function startWorkers(name: string, options: Partial<ShareConsumerOptions> = {}) {
+  const [jobs, events] = [new Set<number>(), new Set<string>()];
+  const onEvent = ({ type }: ClientEvent) => events.add(type);
+  const all = { ...login("alice"), groupId: name, topics: [name], onEvent, ...options };
   const workers = await Promise.all(range(12).map(() => connectShareConsumer(all)));
   const loops = workers.map((it) => it.forEach((record) => void jobs.add(Number(record.text()))));
-  const close = () => Promise.all([...workers.map((it) => it.close()), ...loops]);
-  return { jobs, warnings, close };
+  const expectJobs = (expected: readonly number[]) =>
+    eventually(() => expect(jobs).toEqual(new Set(expected)), WAIT_MS);
+  const close = () => Promise.allSettled([...workers.map((it) => it.close()), ...loops]);
+  return { workers, events, expectJobs, close };
 }
 
-const CASES = {
-  "by default": {},
-  "with only READ and earliest": { ...ALICE, autoOffsetReset: "earliest" },
-} as const;
+it("twelve workers that start at once get every job, also of topics that come later", async () => {
+  await grant("TOPIC", "jobs", AclOperation.READ);
+  await grant("GROUP", "jobs", AclOperation.READ);
+  await grant("GROUP", "jobs", AclOperation.ALTER_CONFIGS);
+  await createQueue("jobs", range(60));
+  const { workers, events, expectJobs, close } = await startWorkers("jobs");
+  await send("jobs", range(60, 120));
+  await expectJobs(range(120));
+  expect(events).toContain("startConfigured");
 
-for (const [i, [how, options]] of Object.entries(CASES).entries()) {
-  it(`twelve workers that start at once get every job ${how}`, async () => {
-    const name = `jobs-${i}`;
-    await createQueue(name);
-    const { jobs, warnings, close } = await startWorkers(name, options);
-    await send(name, range(60, 120));
-    await eventually(() => expect(jobs).toEqual(new Set(range(120))), 60_000);
-    await close();
-    expect(warnings).toEqual(new Set());
+  await createQueue("jobs-added", range(120, 180));
+  await Promise.all(workers.map((it) => it.subscribe(["jobs", "jobs-added"])));
+  await expectJobs(range(180));
 
-    await send(name, range(120, 180));
-    const next = await startWorkers(name, options);
-    await eventually(() => expect(next.jobs).toEqual(new Set(range(120, 180))), 60_000);
-    await next.close();
-  });
-}
-
-it("workers with only READ override no config by default, and warn", async () => {
-  await createQueue("unread");
-  const { jobs, warnings, close } = await startWorkers("unread", ALICE);
-  await eventually(() => expect(warnings).toEqual(new Set(["noStartOffset"])), 60_000);
+  await admin.deleteTopics(["jobs-added"]);
+  await createQueue("jobs-added", range(180, 240));
+  await expectJobs(range(240));
   await close();
-  expect(jobs.size).toBe(0);
+
+  await send("jobs", range(240, 300));
+  const next = await startWorkers("jobs");
+  await next.expectJobs(range(240, 300));
+  expect(next.events).not.toContain("startConfigured");
+  await next.close();
 });
 
-it("the broker shuts down and its directory is removed", async () => {
-  await broker.stop();
-  expect(existsSync(broker.directory)).toBe(false);
+it("a worker with only READ is refused, and works once the operator has followed its error", async () => {
+  await grant("TOPIC", "mail", AclOperation.READ);
+  await grant("GROUP", "mail", AclOperation.READ);
+  await createQueue("mail", range(60));
+  const connect = () =>
+    connectShareConsumer({ ...login("alice"), groupId: "mail", topics: ["mail"] });
+  await expect(connect()).rejects.toThrow(/Cannot read the config.*DESCRIBE_CONFIGS/);
+
+  await grant("GROUP", "mail", AclOperation.DESCRIBE_CONFIGS);
+  await eventually(() => expect(connect()).rejects.toThrow(/Cannot set the config.*to earliest/));
+
+  await admin.alterConfigs({ group: "mail" }, { "share.auto.offset.reset": "earliest" });
+  const { expectJobs, close } = await startWorkers("mail");
+  await expectJobs(range(60));
+  await close();
+});
+
+it("Kafka starts a known topic's new partition at 0, as the fake cluster does", async () => {
+  await createQueue("growing", range(6));
+  const options = {
+    ...login("admin"),
+    autoOffsetReset: "latest",
+    metadataMaxAgeMs: 1_000,
+  } as const;
+  const { workers, close } = await startWorkers("growing", options);
+  await using producer = await connectProducer({ ...login("admin"), metadataMaxAgeMs: 1_000 });
+  const count = () => workers.reduce((sum, it) => sum + it.metrics().recordsConsumed, 0);
+  await eventually(async () => {
+    await producer.send({ topic: "growing", value: "0" });
+    expect(count()).toBeGreaterThan(0);
+  }, WAIT_MS);
+  await close();
+
+  await admin.createPartitions([{ name: "growing", partitions: PARTITIONS + 1 }]);
+  await producer.send({ topic: "growing", partition: PARTITIONS, value: "7" });
+  await using worker = await connectShareConsumer({
+    ...options,
+    groupId: "growing",
+    topics: ["growing"],
+  });
+  await worker.forEach((record) => record.partition === PARTITIONS && void worker.close());
+  expect(worker.metrics().recordsConsumed).toBeGreaterThan(0);
+});
+
+it("the cluster shuts down and its directory is removed", async () => {
+  await admin.close();
+  await cluster.stop();
+  expect(existsSync(cluster.directory)).toBe(false);
 });

@@ -320,7 +320,7 @@ export async function resetOffsets(
     );
   // Ask for the group's type first, because OffsetCommit would report a share group as missing.
   if (await describeAssignedGroup(operation, groupId, "share")) {
-    await alterShareOffsets(operation, groupId, offsets, operation.succeeded);
+    await alterShareOffsets(operation, groupId, offsets);
   } else await commitOffsets(operation, groupId, offsets, topics);
   return offsets;
 }
@@ -351,11 +351,10 @@ async function commitOffsets(
 }
 
 /** Sets a share group's start offsets, which take the place of committed offsets (KIP-932). */
-export async function alterShareOffsets(
-  caller: Caller,
+async function alterShareOffsets(
+  operation: Operation,
   groupId: string,
   offsets: readonly ListedOffset[],
-  succeeded?: Set<string>,
 ): Promise<void> {
   const topics = nestByTopic(
     offsets,
@@ -363,11 +362,11 @@ export async function alterShareOffsets(
     (topicName, partitions) => ({ topicName, partitions }),
   );
   const request = { groupId, topics };
-  const response = await caller.call(AlterShareGroupOffsets, request, toRoute(groupId));
+  const response = await operation.call(AlterShareGroupOffsets, request, toRoute(groupId));
   if (response.errorCode) throw createResponseError(response.errorCode, response.errorMessage);
   for (const { topicName, partitions } of response.responses) {
     for (const { errorCode, partitionIndex } of partitions) {
-      if (!errorCode) succeeded?.add(`${topicName}-${partitionIndex}`);
+      if (!errorCode) operation.succeeded.add(`${topicName}-${partitionIndex}`);
     }
   }
   const { responses } = throwOnError(response);

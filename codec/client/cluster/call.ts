@@ -109,10 +109,6 @@ export class Call<Kind extends Command = Command> {
     return this.command.type === "call" && BLOCKING_APIS.includes(this.command.api.key);
   }
 
-  get isBackground(): boolean {
-    return this.command.type === "call" && this.command.isBackground === true;
-  }
-
   hasRequest(): this is RequestCall {
     return this.command.type === "call" || this.command.type === "lookup";
   }

@@ -35,7 +35,7 @@ export type ClusterConnectionEvent =
        * Which of the node's connections this is. Most requests use `main`. Requests to a
        * coordinator use `coordinator`, so that a Fetch cannot delay them. `spare` takes those
        * requests while a JoinGroup or SyncGroup blocks `coordinator`, and takes FindCoordinator
-       * while a Fetch blocks `main`. A share consumer also reads its group's settings on `spare`.
+       * while a Fetch blocks `main`.
        */
       readonly kind: "main" | "coordinator" | "spare";
     }

@@ -67,8 +67,6 @@ export interface CallCommand<Req = unknown> {
    * as JoinGroup or a long-polling Fetch needs.
    */
   readonly timeoutMs?: number | undefined;
-  /** @internal Uses the node's spare connection. See `callInBackground`. */
-  readonly isBackground?: boolean;
 }
 
 /**

@@ -103,7 +103,8 @@ export class ShareGroup extends ModernGroup {
         this.partitions.has(toPartitionKey(topic.topicId, index));
       const partitions = topic.partitions.filter(isKnown);
       for (const { index } of topic.partitions.filter((partition) => !isKnown(partition))) {
-        this.reset(cluster, topic, index);
+        // Kafka starts the new partition of a known topic at 0, whatever the config says.
+        this.reset(cluster, topic, index, partitions.length > 0 ? 0n : undefined);
         this.#hasNewPartitions = true;
       }
       return { ...topic, partitions };

@@ -88,7 +88,7 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
   "a member with the consumer protocol": [9, 9, (site) => {
     return site.consume({ ...GROUP, groupProtocol: "consumer" });
   }],
-  "a share consumer": [12, 12, async (site) => {
+  "a share consumer": [9, 11, async (site) => {
     const config = { "share.auto.offset.reset": "earliest" };
     await site.count(connectAdmin(site.options), (it) => it.alterConfigs({ group: "g" }, config));
     const connecting = connectShareConsumer({
@@ -99,7 +99,7 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
     });
     return site.count(connecting, read);
   }],
-  "a share consumer that stores its start": [17, 17, (site) => {
+  "a share consumer that sets its group's config": [11, 13, (site) => {
     const options = { ...site.options, ...GROUP, topics: ["orders"] };
     return site.count(connectShareConsumer({ ...options, acknowledgementMode: "implicit" }), read);
   }],

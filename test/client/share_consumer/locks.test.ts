@@ -473,7 +473,8 @@ describe("a share consumer's membership", () => {
   for (const [type, name] of [["GROUP", "g"], ["TOPIC", "orders"]] as const) {
     scenario(`fails if the user may only describe the ${type.toLowerCase()}`, async (site) => {
       allowOnly(site.cluster, type, name, "DESCRIBE");
-      const { message } = await catchClientError((await connect(site)).read());
+      const worker = await connect(site, { autoOffsetReset: "latest" });
+      const { message } = await catchClientError(worker.read());
       expect(message).toMatch(new RegExp(`"${name}".*${type}_AUTHORIZATION_FAILED.*ACLs`));
     }, OPEN_BY_DEFAULT);
   }

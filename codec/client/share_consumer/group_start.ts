@@ -1,0 +1,60 @@
+// Unless its config says otherwise, a share group starts each partition wherever the log ends at its
+// first fetch, and so skips jobs. Kafka accepts start offsets only while a group has no members, so
+// only the config also covers the topics that a running group gets later.
+
+import { ErrorCode } from "../../protocol/catalog/constants.ts";
+import { formatList } from "../../protocol/format_list.ts";
+import { alterConfigs, describeConfigs } from "../admin/configs.ts";
+import { awaitBrokers } from "../admin/metadata.ts";
+import { type Caller, Operation } from "../admin/operation.ts";
+import type { TopicPartition } from "../cluster/partitions.ts";
+import { ClientError, isTransient } from "../errors/client_error.ts";
+import { createInferredError } from "../errors/response_errors.ts";
+import type { ShareContext } from "./options.ts";
+
+const RESET_CONFIG = "share.auto.offset.reset";
+export const RESET_ADVICE: string = `To read them, stop the consumers, set the group's config ` +
+  `${RESET_CONFIG} to earliest, and reset its offsets. To skip them, set that config to latest.`;
+const REFUSAL_ADVICE = "Without that config, the group would skip jobs. Set it to earliest, and " +
+  "grant the worker DESCRIBE_CONFIGS on the group. With ALTER_CONFIGS, the worker sets it itself. " +
+  'To join without this check, pass autoOffsetReset: "latest".';
+
+/** Returns whether nobody has chosen where a share group starts. */
+export async function hasDefaultReset(caller: Caller, groupId: string): Promise<boolean> {
+  return (await describeConfigs(caller, { group: groupId }))[RESET_CONFIG]?.isDefault ?? false;
+}
+
+/**
+ * Makes the group start at the oldest record, unless somebody has chosen otherwise. Resolves once the
+ * leaders of `partitions` know the config, even if another worker has set it, because they apply it.
+ */
+export async function configureStart(
+  context: ShareContext,
+  partitions: readonly TopicPartition[],
+): Promise<void> {
+  const { groupId, autoOffsetReset } = context.settings;
+  if (autoOffsetReset === "latest") return;
+  const config = `the config ${RESET_CONFIG} of share group ${JSON.stringify(groupId)}`;
+  const run = <Result>(verb: string, steps: (operation: Operation) => Promise<Result>) =>
+    new Operation(context, `${verb} ${config}`).run(steps).catch(addRefusalAdvice);
+
+  if (await run("read", (it) => it.retry(() => hasDefaultReset(it, groupId)))) {
+    await run("set", (it) => alterConfigs(it, { group: groupId }, { [RESET_CONFIG]: "earliest" }));
+    const message = `Set ${config} to earliest, so that the group skips no job.`;
+    context.emit({ type: "startConfigured", level: "info", message });
+  }
+  await run("confirm", (operation) =>
+    operation.retry(async () => {
+      const isKnown = async (broker: Caller) => !await hasDefaultReset(broker, groupId);
+      const leaderIds = context.cluster.listLeaders(partitions);
+      const behind = await awaitBrokers(operation, isKnown, undefined, leaderIds);
+      if (behind.length === 0) return;
+      const problem = `it has not reached ${formatList(behind.map((it) => `node ${it}`))}`;
+      throw createInferredError(ErrorCode.REQUEST_TIMED_OUT, problem);
+    }));
+}
+
+function addRefusalAdvice(error: ClientError): never {
+  if (error.errorCode === undefined || isTransient(error as unknown)) throw error;
+  throw new ClientError(error.problem, { ...error, advice: REFUSAL_ADVICE });
+}

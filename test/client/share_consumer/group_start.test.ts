@@ -1,0 +1,182 @@
+import { describe, expect } from "vitest";
+import type { ShareConsumerOptions } from "kafka-wire";
+import { DescribeConfigsServer, MetadataServer } from "kafka-wire/messages";
+import { catchClientError } from "../../support/promises.ts";
+import { type Deployment, scenario, TWO_TOPICS } from "../../support/kit.ts";
+import { range } from "../../support/lists.ts";
+import { allowOnly, OPEN_BY_DEFAULT } from "../admin/grants.ts";
+import { configure, connect } from "./fixtures.ts";
+
+const RESET = "share.auto.offset.reset";
+const [READ, SET] = ["DescribeConfigs", "IncrementalAlterConfigs"];
+
+/** Sends two jobs, starts a worker, and waits until the worker has its partitions. */
+async function start(site: Deployment, options?: Partial<ShareConsumerOptions>) {
+  site.append(2);
+  const worker = await connect(site, { metadataMaxAgeMs: 2_000, ...options });
+  worker.read();
+  await site.sleep(5_000);
+  return worker;
+}
+
+const listWarnings = (site: Deployment) =>
+  [...site.events.values()].flat().filter(({ level }) => level === "warn" || level === "error");
+
+/** Makes the leader of `orders-0` show the default config until the returned function is called. */
+function delayLeader(site: Deployment): () => void {
+  let isLagging = true;
+  const leader = site.cluster.broker(site.cluster.findLeader("orders", 0));
+  leader.on(DescribeConfigsServer, (request, context) => {
+    const resources = request.resources.map((it) => ({ ...it, resourceName: "unset" }));
+    return context.next(isLagging ? { ...request, resources } : request);
+  });
+  return () => isLagging = false;
+}
+
+describe("a new share group", () => {
+  scenario("gets the earlier jobs, and says that it has set the config", async (site) => {
+    const worker = await start(site);
+    expect([worker.offsets(), listWarnings(site)]).toEqual([[0, 1], []]);
+    expect(worker.events("startConfigured"))
+      .toMatchObject([{ level: "info", message: expect.stringMatching(/"g" to earliest/) }]);
+    expect(worker.requests(SET)).toMatchObject([
+      { resources: [{ resourceName: "g", configs: [{ name: RESET, value: "earliest" }] }] },
+    ]);
+  });
+
+  scenario("gets the jobs that arrive between its workers, and none twice", async (site) => {
+    await (await start(site)).consumer.close();
+    site.append(1, 1);
+    const next = await start(site);
+    expect([next.offsets(0), next.offsets(1)]).toEqual([[2, 3], [0]]);
+    expect([next.requests(SET), next.events("startConfigured")]).toEqual([[], []]);
+  });
+
+  scenario("gets each job once if twelve workers start together", async (site) => {
+    site.append(20, 1);
+    const workers = await Promise.all(range(12).map(() => start(site)));
+    const jobs = workers.flatMap(({ records }) => records).map((it) =>
+      `${it.partition}@${it.offset}`
+    );
+    expect([jobs.length, new Set(jobs).size, listWarnings(site)]).toEqual([44, 44, []]);
+  });
+
+  for (const api of [READ, SET]) {
+    scenario(`gets them although ${api} fails for a moment`, async (site) => {
+      site.fail(api, "REQUEST_TIMED_OUT", { times: 3 });
+      site.cluster.injectFault({ kind: "close", api });
+      expect((await start(site)).offsets()).toEqual([0, 1]);
+    });
+
+    scenario(`is not joined while ${api} keeps failing, unless it retries`, async (site) => {
+      const heal = site.fail(api, "REQUEST_TIMED_OUT", { times: Infinity });
+      const starting = start(site, { retryConnect: true });
+      const { message } = await catchClientError(connect(site));
+      expect(message).toMatch(/share\.auto\.offset\.reset.*REQUEST_TIMED_OUT/);
+      expect(message).not.toContain("DESCRIBE_CONFIGS");
+      await site.sleep(5_000);
+      expect(site.count("ShareGroupHeartbeat")).toBe(0);
+      heal();
+      expect((await starting).offsets()).toEqual([0, 1]);
+    });
+  }
+
+  scenario("gets those of a partition that has no leader at first", async (site) => {
+    site.on(MetadataServer, (request, next) => {
+      const response = structuredClone(next(request)!);
+      const leaderless = site.clock.nowMs() < 40_000 && response.topics![0]?.partitions[0];
+      if (leaderless) Object.assign(leaderless, { leaderId: -1 });
+      return response;
+    });
+    site.append(1, 1);
+    const worker = await start(site);
+    expect([worker.offsets(0), worker.offsets(1)]).toEqual([[], [0]]);
+    await site.untilEqual(() => `${worker.offsets(0)}`, "0,1", 60_000);
+  });
+
+  for (const isSet of [false, true]) {
+    scenario(
+      `waits for a leader that lacks the config, whoever has set it: ${isSet}`,
+      async (site) => {
+        if (isSet) await configure(site);
+        const catchUp = delayLeader(site);
+        const starting = start(site);
+        await site.sleep(20_000);
+        expect(site.count("ShareGroupHeartbeat")).toBe(0);
+        catchUp();
+        expect((await starting).offsets()).toEqual([0, 1]);
+      },
+    );
+  }
+
+  scenario("names a leader that never shows the config", async (site) => {
+    delayLeader(site);
+    const { message } = await catchClientError(connect(site));
+    expect(message).toContain(`not reached node ${site.cluster.findLeader("orders", 0)}`);
+  });
+
+  for (const autoOffsetReset of [undefined, "earliest"] as const) {
+    scenario(`keeps the config latest, with autoOffsetReset ${autoOffsetReset}`, async (site) => {
+      await configure(site, { [RESET]: "latest" });
+      site.cluster.injectFault({ kind: "close", api: READ });
+      const worker = await start(site, { autoOffsetReset });
+      expect([worker.records, worker.requests(SET), listWarnings(site)]).toEqual([[], [], []]);
+    });
+  }
+
+  scenario("leaves the start to the broker with autoOffsetReset latest", async (site) => {
+    const worker = await start(site, { autoOffsetReset: "latest" });
+    expect([worker.records, site.count(READ), site.count(SET)]).toEqual([[], 0, 0]);
+  });
+});
+
+describe("a running share group gets the jobs of", () => {
+  scenario("a topic that it adds", async (site) => {
+    const worker = await start(site);
+    site.append(2, 0, { topic: "refunds" });
+    await worker.consumer.subscribe(["orders", "refunds"]);
+    await site.untilEqual(() => `${worker.offsets(0, "refunds")}`, "0,1");
+  }, TWO_TOPICS);
+
+  scenario("a pattern's first match", async (site) => {
+    const worker = await start(site, { topics: [/^ref/] });
+    site.cluster.createTopic({ name: "refunds" });
+    site.append(2, 0, { topic: "refunds" });
+    await site.untilEqual(() => `${worker.offsets(0, "refunds")}`, "0,1");
+  });
+
+  scenario("a topic that is created again", async (site) => {
+    const worker = await start(site);
+    site.cluster.deleteTopic("orders");
+    site.cluster.createTopic({ name: "orders" });
+    site.append(3);
+    await site.untilEqual(() => `${worker.offsets()}`, "0,1,0,1,2");
+  });
+
+  scenario("a new partition, even with Kafka's default config", async (site) => {
+    const worker = await start(site, { autoOffsetReset: "latest" });
+    await (await site.connectAdmin()).createPartitions([{ name: "orders", partitions: 3 }]);
+    site.append(2, 2);
+    await site.untilEqual(() => `${worker.offsets(2)}`, "0,1");
+  });
+});
+
+describe("a worker that lacks a permission", () => {
+  const GRANTS = { read: ["READ"], set: ["READ", "DESCRIBE_CONFIGS"] } as const;
+  for (const [verb, operations] of Object.entries(GRANTS)) {
+    scenario(`to ${verb} the config does not join, and says what to do`, async (site) => {
+      allowOnly(site.cluster, "GROUP", "g", ...operations);
+      const { message, errorCode } = await catchClientError(connect(site, { retryConnect: true }));
+      expect(message).toContain(`Cannot ${verb} the config ${RESET} of share group "g"`);
+      expect(message).toMatch(/to earliest.*DESCRIBE_CONFIGS.*ALTER_CONFIGS.*"latest"/);
+      expect([errorCode, site.count("ShareGroupHeartbeat")]).toEqual([30, 0]);
+    }, OPEN_BY_DEFAULT);
+
+    scenario(`to ${verb} it works once the operator has set it`, async (site) => {
+      await configure(site);
+      allowOnly(site.cluster, "GROUP", "g", ...operations);
+      const worker = await start(site, verb === "read" ? { autoOffsetReset: "latest" } : {});
+      expect(worker.offsets()).toEqual([0, 1]);
+    }, OPEN_BY_DEFAULT);
+  }
+});
