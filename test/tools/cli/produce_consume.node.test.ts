@@ -26,6 +26,12 @@ describe("kafka-wire produce", () => {
     expect(await readValues()).toEqual(["a", "", "bc", "d"]);
   });
 
+  it("drops the CR of a last line that is cut before its LF", async () => {
+    const { produce, readValues } = await setUp();
+    expect(await produce("--topic orders", "a\r\nb\r")).toMatchObject({ status: 0 });
+    expect(await readValues()).toEqual(["a", "b"]);
+  });
+
   const FORMATS = [
     ["values", "", "paid", null],
     ["keys and values", "--key-separator :", "42:paid", "42"],
@@ -376,6 +382,22 @@ describe("kafka-wire consume", () => {
     expect(result).toMatchObject({ status: 0, err: "" });
     expect([writes, getCommitted(), listRequests("LeaveGroup").length]).toEqual([2, 2n, 1]);
   });
+
+  for (const committed of [undefined, 1n]) {
+    it(`keeps the offset ${committed} after EPIPE, although the pipe has accepted records`, async () => {
+      const { cluster, consume, getCommitted } = await setUp();
+      cluster.appendRecords("orders", [..."abcdefgh"]);
+      const commit = { topic: "orders", partition: 0, leaderEpoch: -1, metadata: "" };
+      if (committed) cluster.offsets.commit("billing", { ...commit, offset: committed });
+      let writes = 0;
+      const properties = "--command-property max.poll.records=2 " +
+        "--command-property auto.commit.interval.ms=600000";
+      const result = await consume(`${GROUP} ${properties}`, {
+        writeOutput: () => ++writes < 3 ? Promise.resolve() : Promise.reject(systemError("EPIPE")),
+      });
+      expect([result.status, writes, getCommitted() ?? 0n]).toEqual([0, 3, committed ?? 0n]);
+    });
+  }
 
   it("commits and leaves the group on SIGTERM", async () => {
     const { cluster, follow, getCommitted, listRequests } = await setUp();

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { type Clock, ErrorCode } from "kafka-wire";
 import { eventually } from "../../interop/eventually.ts";
 import { utf8 } from "../../support/bytes.ts";
-import { GROUP, setUp } from "./client_commands.ts";
+import { GROUP, sendSignal, setUp } from "./client_commands.ts";
 import { splitLines } from "./run_cli.ts";
 
 /** Makes the ten seconds until a stall pass in a third of one. */
@@ -23,6 +23,17 @@ describe("kafka-wire produce", () => {
     const { err } = await produce("--topic orders --timeout 2000", "a\n");
     expect(err).toContain("127.0.0.2");
     expect(err).not.toContain("Connected");
+  });
+
+  it("sends no cut line if its input ends just before Ctrl-C arrives", async () => {
+    const { produce, readValues } = await setUp();
+    const input = async function* () {
+      yield utf8("paid,100\npaid,1");
+      await eventually(async () => expect(await readValues()).toEqual(["paid,100"]));
+      setTimeout(() => sendSignal("SIGINT"), 10);
+    };
+    expect(await produce("--topic orders", input())).toMatchObject({ status: 130 });
+    expect(await readValues()).toEqual(["paid,100"]);
   });
 
   it("says that it is waiting for a missing topic", async () => {

@@ -1,5 +1,6 @@
 // Reads the input of `produce`, in the formats of format_records.ts.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { tryDecodeUtf8 } from "../../../analysis/text/utf8.ts";
 import type { ProducerRecord, RecordData } from "../../../client/producer/types.ts";
 import { findEncoding } from "../../../platform/files.ts";
@@ -131,6 +132,12 @@ function parseData(object: JsonObject, field: string, defaultValue?: null): Reco
 }
 
 /**
+ * How long a last line without a line break is held back. Ctrl-C also ends the program that writes
+ * into our pipe, perhaps inside a line, and we can learn of that end before we learn of the signal.
+ */
+const SIGNAL_WAIT_MS = 50;
+
+/**
  * Splits bytes into lines, which end with LF or CRLF, and drops a byte order mark before the first.
  * The lines are not decoded, because a value may be binary. It yields all lines that a chunk
  * completes together, because a step of an async generator costs more than finding a line.
@@ -155,7 +162,7 @@ export async function* readLines(
       isFirst = false;
       parts = [];
       length = 0;
-      lines.push(line[line.length - 1] === CARRIAGE_RETURN ? line.subarray(0, -1) : line);
+      lines.push(removeCarriageReturn(line));
     }
     yield lines;
     parts.push(chunk.subarray(start));
@@ -169,7 +176,15 @@ export async function* readLines(
         "record, add an LF at its end.",
     );
   }
-  if (rest.length > 0) yield [rest];
+  if (rest.length === 0) return;
+  // On a busy machine, one timer could be due before the runtime has looked for signals.
+  await sleep(SIGNAL_WAIT_MS);
+  await sleep(1);
+  yield [removeCarriageReturn(rest)];
+}
+
+function removeCarriageReturn(line: Uint8Array): Uint8Array {
+  return line[line.length - 1] === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
 }
 
 /** A binary value may contain a CR too, but then usually has other control characters. */
