@@ -28,6 +28,7 @@ import { type InFlightRequest, isAwaited, PendingRequests } from "./in_flight.ts
 import { inferResponseApi, toVersionKey } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { ListenerCheck } from "./listener_check.ts";
+import { LoginMask } from "./login_mask.ts";
 import { isAllMasked, redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
@@ -74,6 +75,7 @@ export class Conversation {
   readonly #blame: ServerBlame;
   readonly #inFlight = new PendingRequests();
   readonly #sasl = new SaslTokenExchange();
+  #loginMask: LoginMask | undefined;
   readonly #earlyResponses: EarlyResponse[] = [];
   readonly #requestedVersions = new Set<number>();
   #frameCount = 0;
@@ -296,6 +298,9 @@ export class Conversation {
       const mechanism = body?.["mechanism"] as string | undefined ?? "";
       this.#sasl.start(this.#context.options.redact === false ? mechanism : redactName(mechanism));
     }
+    if (apiKey === ApiKey.SaslAuthenticate && this.#context.options.redact !== false) {
+      (this.#loginMask ??= new LoginMask(this.#context.registry)).addRequest(frame.bytes);
+    }
     const ordinal = this.#requestCount;
     const request: InFlightRequest = { slot, header, t: frame.t, expectsResponse, ordinal };
     if (skippedAcks !== undefined) request.hasHiddenAcks = true;
@@ -365,6 +370,9 @@ export class Conversation {
     transferMs = 0,
   ): void {
     const { decoder, events } = this.#context;
+    if (this.#loginMask && request.header.apiKey === ApiKey.SaslAuthenticate) {
+      frame = { ...frame, bytes: this.#loginMask.maskResponse(frame.bytes) };
+    }
     const isEarly = typeof position !== "number";
     const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
     // An early response can still have the later timestamp, if reassembly delayed its request.

@@ -43,14 +43,18 @@ function createPath(name: string): string {
 }
 
 /** Starts the command with a recording, and waits until it is ready. */
-async function proxy(servers: string, ...args: readonly string[]) {
+function proxy(servers: string, ...args: readonly string[]) {
   const path = createPath("proxy.pcapng");
   writeFileSync(path, "An earlier file that everyone can read.", { mode: 0o644 });
   const write = args.includes("--write") ? [] : ["--write", path];
+  return startProxy(path, servers, ...write, ...args);
+}
+
+async function startProxy(path: string, servers: string, ...args: readonly string[]) {
   const port = args.includes("--port") ? [] : ["--port", "0"];
   const printed = { out: "", err: "" };
   const result = runCli(
-    ["proxy", "--bootstrap-server", servers, ...port, ...write, ...args],
+    ["proxy", "--bootstrap-server", servers, ...port, ...args],
     {},
     {
       writeOutput: (bytes) =>
@@ -170,15 +174,18 @@ describe("kafka-wire proxy", () => {
     });
   }
 
-  it("masks a password that the broker quotes in its error message", async () => {
+  it("masks a password that the broker quotes in its error message, also without a file", async () => {
     const error = `Invalid password ${PASSWORD}`;
     const kafka = await startKafka({ sasl: { mechanisms: { PLAIN: () => () => ({ error }) } } });
-    const { path, printed, endpoint, stop } = await proxy(kafka.bootstrapServers, "--log");
-    const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
-    await expect(connectBroker({ ...endpoint, sasl, tls: false })).rejects.toThrow("AUTH_FAILED");
-    await stop();
-    expect(printed.out).toContain("Invalid password **********");
-    expect(printed.out + printed.err + readFileSync(path, "latin1")).not.toContain(PASSWORD);
+    for (const start of [proxy, startProxy.bind(null, "")]) {
+      const { path, printed, endpoint, stop } = await start(kafka.bootstrapServers, "--log");
+      const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
+      await expect(connectBroker({ ...endpoint, sasl, tls: false })).rejects.toThrow("AUTH_FAILED");
+      await stop();
+      expect(printed.out).toContain("Invalid password **********");
+      const recorded = path && readFileSync(path, "latin1");
+      expect(printed.out + printed.err + recorded).not.toContain(PASSWORD);
+    }
   });
 
   it("records failed attempts, prints their error once, and diagnoses them", async () => {

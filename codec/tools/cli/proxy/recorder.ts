@@ -12,7 +12,6 @@ import { findSocket } from "../../../client/dialers/socket_streams.ts";
 import { parseHost } from "../../../client/redirect/host.ts";
 import { now, type TrafficLog } from "../traffic_log.ts";
 import type { CaptureFile } from "./capture_file.ts";
-import { LoginMask } from "./login_mask.ts";
 
 /** A failed attempt leaves no socket to read its port from, so it gets one of these (RFC 6335). */
 const DYNAMIC_PORTS = { first: 49_152, count: 16_384 };
@@ -83,16 +82,11 @@ export class Recorder {
     });
     let first: { readonly by: 0 | 1; readonly t: CaptureTime } | undefined;
     let isOpen = true;
-    const mask = new LoginMask();
     return {
       add: (direction, bytes) =>
         this.#log.record(() => {
           if (!isOpen) return [];
-          if (direction === "request") mask.addRequest(bytes);
-          else if (this.#file) {
-            bytes = mask.addResponse(bytes);
-            this.#file.noteGreeting(number, bytes);
-          }
+          if (direction === "response") this.#file?.noteGreeting(number, bytes);
           return tracker.push(number, direction, now(), bytes);
         }),
       finish: (by) => first ??= { by, t: now() },

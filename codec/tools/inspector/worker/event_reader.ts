@@ -4,12 +4,13 @@
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../capture/event.ts";
 import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
+import { LoginMask, QUOTED_REQUESTS } from "../../../capture/kafka/login_mask.ts";
 import { openBatches } from "../../../capture/kafka/record_sets.ts";
 import { ASTERISK, redactEvent } from "../../../capture/kafka/redaction.ts";
 import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
 import { readText } from "../../../capture/text/read_text.ts";
-import { ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
 import { encodeRequestFrame, encodeResponseFrame } from "../../../protocol/frame/frames.ts";
 import { Metadata, MetadataServer } from "../../../protocol/messages/metadata.ts";
@@ -146,9 +147,24 @@ export class EventReader {
     return await readBytes(joined, 0, prefixLengths.get(row) ?? joined.size);
   }
 
+  /** Masks what a login's response quotes from its requests, which the new tracker has not seen. */
+  async #maskLogin(row: number, bytes: Uint8Array): Promise<Uint8Array> {
+    const { apiKey, connection, direction, pairedRow } = this.#index.columns;
+    const isLogin = (at: number) => apiKey.get(at) === ApiKey.SaslAuthenticate;
+    if (!this.#redact || !isLogin(row) || direction.get(row) !== "response") return bytes;
+    const mask = new LoginMask(registry);
+    for (let at = pairedRow.get(row), count = 0; at >= 0 && count < QUOTED_REQUESTS; at--) {
+      const isOwn = connection.get(at) === connection.get(row) && this.#index.isFrame(at);
+      if (!isOwn || direction.get(at) !== "request") continue;
+      if (isLogin(at)) mask.addRequest(await this.#readRawBytes(at));
+      count++;
+    }
+    return mask.maskResponse(bytes);
+  }
+
   async #pushRow(tracker: KafkaTracker, row: number): Promise<readonly CaptureEvent[]> {
     const direction = this.#index.columns.direction.get(row)!;
-    const bytes = await this.#readRawBytes(row);
+    const bytes = await this.#maskLogin(row, await this.#readRawBytes(row));
     const events = [...tracker.push(FRAME_CONNECTION, direction, undefined, bytes)];
     const missing = this.#index.columns.size.get(row) - bytes.length;
     if (missing > 0) {

@@ -1,0 +1,17 @@
+/**
+ * A whole token counts as a secret only if it has at least this many bytes. A shorter token, such as
+ * a one-byte acknowledgement, could match ordinary words.
+ */
+const MIN_SECRET_TOKEN_BYTES = 8;
+
+/**
+ * Returns the strings to redact from a broker's error message, in case it quotes this SASL token: the
+ * whole token as text and in base64, and the PLAIN password, bearer token or SCRAM proof inside it.
+ * A SCRAM proof is secret too, because it lets an attacker test password guesses offline.
+ */
+export function listSecrets(token: Uint8Array): string[] {
+  const text = new TextDecoder().decode(token);
+  const whole = token.length >= MIN_SECRET_TOKEN_BYTES ? [text, token.toBase64()] : [];
+  const part = text.split("\0")[2] ?? /(?:auth=Bearer |^c=.*,p=)([!-~]+)/.exec(text)?.[1];
+  return part ? [...whole, part] : whole;
+}

@@ -1,0 +1,85 @@
+// Some brokers quote the credentials of a failed login in their error message.
+
+import { describe, expect, it } from "vitest";
+import { type CaptureOptions, decodeCapture } from "kafka-wire/capture";
+import { ApiKey, ErrorCode, registry } from "kafka-wire/messages";
+import { Session } from "../../../codec/tools/inspector/worker/session.ts";
+import { utf8 } from "../../support/bytes.ts";
+import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { request, response } from "../../tools/cli/frames.ts";
+import { runCli } from "../../tools/cli/run_cli.ts";
+
+const SECRET = "hünter2-hunter2";
+const PLAIN = `\0alice\0${SECRET}`;
+const toText = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
+
+/** Returns a capture of a login with these tokens, whose last response has the error message. */
+function captureLogin(tokens: readonly string[], errorMessage: string, version = 2): Uint8Array {
+  const failure = { errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage };
+  const api = ApiKey.SaslAuthenticate;
+  return pcapFile(conversation({
+    requests: tokens.map((token, i) => request(api, version, i, { authBytes: utf8(token) })),
+    responses: tokens.map((_, i) =>
+      response(api, version, i, i === tokens.length - 1 ? failure : {})
+    ),
+  }));
+}
+
+async function readLastResponse(file: Uint8Array, options: CaptureOptions = {}) {
+  const events = await Array.fromAsync(
+    decodeCapture(file, registry, { keepRaw: "always", ...options }),
+  );
+  const { message, rawBytes } = events.findLast((it) => it.kind === "message")!;
+  return { text: Object(message).errorMessage as string, raw: toText(rawBytes!) };
+}
+
+const LOGINS = {
+  "a password": [[PLAIN], SECRET],
+  "a whole token in base64": [[PLAIN], utf8(PLAIN).toBase64()],
+  "a SCRAM proof": [["n,,n=alice,r=1", "c=biws,r=12,p=dGhlIHByb29m"], "dGhlIHByb29m"],
+  "a bearer token of the step before": [
+    ["n,,\x01auth=Bearer eyJ.e30.sig\x01\x01", "\x01"],
+    "eyJ.e30.sig",
+  ],
+} as const;
+
+describe("A capture", () => {
+  for (const [name, [tokens, quoted]] of Object.entries(LOGINS)) {
+    it(`masks ${name} wherever a login's error quotes it, and shows the rest`, async () => {
+      const stars = "*".repeat(utf8(quoted).length);
+      for (const version of [0, 2]) {
+        const file = captureLogin(tokens, `Invalid: ${quoted} (${quoted})`, version);
+        const { text, raw } = await readLastResponse(file);
+        expect(text).toBe(`Invalid: ${stars} (${stars})`);
+        expect(raw).not.toContain(quoted);
+      }
+    });
+
+    it(`masks ${name} in the inspector, which decodes each frame again`, async () => {
+      const file = captureLogin(tokens, `Invalid: ${quoted}`);
+      const events = await Array.fromAsync(decodeCapture(file, registry));
+      const { id } = events.findLast((it) => it.kind === "message")!;
+      const options = { redact: true, showRecords: false, ports: [], decode: "all" } as const;
+      const session = new Session(options, () => {});
+      await session.read(new Blob([file.slice()]));
+      const exported = toText((await session.exportEvent(id, "pcapng")).data as Uint8Array);
+      expect(exported).toContain("Invalid: ***");
+      expect(exported).not.toContain(quoted);
+    });
+  }
+
+  it("shows the password if redact is false, and never changes its input", async () => {
+    const file = captureLogin([PLAIN], `Invalid: ${SECRET}`);
+    await readLastResponse(file);
+    expect((await readLastResponse(file, { redact: false })).text).toBe(`Invalid: ${SECRET}`);
+  });
+
+  it("masks it in every output of the CLI", async () => {
+    const files = { a: captureLogin([PLAIN], `Invalid: ${SECRET}`) };
+    for (const line of ["decode", "decode --ndjson", "decode --details all", "diagnose"]) {
+      const { out, err } = await runCli([...line.split(" "), "a"], files);
+      expect(out, line).toContain("Invalid: ***");
+      expect(out + err, line).not.toContain("hunter2");
+    }
+  });
+});
