@@ -67,6 +67,21 @@ describe("a plan for a live cluster", () => {
     });
   }
 
+  it("says that an interval of 0 leaves the canary pod as it is, and names one that empties it", async () => {
+    const { dialer } = setUp("abcabc", {
+      topics: [{ name: "orders", assignments: [[1, 2, 6], [4, 5, 6]] }],
+    });
+    const plan = (interval: string) =>
+      runCli(`pods ${LIVE} --plan --canary-interval ${interval}`.split(" "), {}, { dialer });
+    const { status, out, err } = await plan("0");
+    expect([status, JSON.parse(out).partitions]).toEqual([0, []]);
+    expect(err).toContain("moves nothing off the canary pod");
+    const undo = await plan(/such as (\d+)/.exec(err)![1]!);
+    expect(undo.status).toBe(0);
+    expect(JSON.parse(undo.out).partitions)
+      .toMatchObject([{ replicas: [1, 2, 3] }, { replicas: [1, 2, 3] }]);
+  });
+
   it("does not count a missing rack as one", async () => {
     const brokers = [..."abcab"].map((rack) => ({ rack }));
     const topics = [{ name: "orders", assignments: [[1, 2, 3], [1, 2, 3]] }];

@@ -14,6 +14,11 @@ import { formatImpossibleMoves, formatPlanGaps } from "./format.ts";
 
 type PlanOptions = Parameters<typeof planReassignment>[0];
 
+/** An interval of 0 looks like the way to undo a rollout, but it lets any replica stay anywhere. */
+const NO_RULES = "The plan contains no moves: --canary-interval 0 turns isolation off, and moves " +
+  "nothing off the canary pod. To empty the pod, use an interval above every topic's number of " +
+  "partitions, such as 1000000.";
+
 /** What the input shows about planning, besides its brokers and topics. */
 export interface PlanLimits {
   /** Why there can be no plan. */
@@ -49,7 +54,8 @@ export async function printPlan(
   if (errors.size > 0) warnings.push(`The audit would still report ${[...errors].join(", ")}.`);
   if (doubt) warnings.push(doubt);
   for (const line of warnings) output.printError(`Warning: ${line}`);
-  if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
+  if (options.rules.size === 0) output.printError(NO_RULES);
+  else if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
   await output.print([formatJsonLine(reassignment)]);
   const hasFailed = errors.size > 0 || doubt || mayHideError(topics, findings);
   return hasFailed ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
