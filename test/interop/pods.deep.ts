@@ -1,12 +1,13 @@
 // Follows the canary rollout of docs/guide/proposals.md on six real brokers, while a group reads
-// what a transactional producer writes. The tests are the steps of one run.
+// what a transactional producer writes. Topics change before the rollout is undone. The tests are
+// the steps of one run.
 
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { connectAdmin, connectProducer, type ProducerOptions } from "kafka-wire";
+import { connectAdmin, connectProducer, type ProducerOptions, throwOnError } from "kafka-wire";
 import { AlterPartitionReassignments } from "kafka-wire/messages";
 import { canaryPartitioner } from "kafka-wire/pods";
 import { range } from "../support/lists.ts";
@@ -31,8 +32,9 @@ const guide = readFileSync("docs/guide/proposals.md", "utf8")
   .split("\n## Pods\n")[1]!.split("### What needs the proposal")[0]!;
 const listBlocks = (language: string) =>
   Array.from(guide.matchAll(RegExp(`\`\`\`${language}\n(.*?)\n\`\`\``, "gs")), ([, text]) => text!);
-const [setup, apply, recheck, sendRegular, member, canaryMember, sendCanary, ruledMember, , undo] =
+const [setup, apply, sendRegular, member, canaryMember, sendCanary, sendWithRule, undo] =
   listBlocks("sh") as string[];
+const rule = /--redirect .*/.exec(sendWithRule!)![0];
 const oldMember = member!.replace(" --canary-interval 5", "");
 
 /** Starts commands as in a terminal of the guide. Standard error is merged into the output. */
@@ -62,6 +64,8 @@ const [sentMs, printedMs] = [new Map<string, number>(), new Map<string, number>(
 /** The numbers of each key's records, in the order of their first deliveries. */
 const printedByKey = new Map<string, number[]>();
 const members: Program[] = [];
+/** The topics besides `orders` that the producer writes to, and the values that each has got. */
+const otherTopics = new Map<string, string[]>([["payments", []]]);
 let canary: Program;
 let stopProducer: () => Promise<void>;
 
@@ -76,6 +80,11 @@ async function startProducer(options: Partial<ProducerOptions> = {}): Promise<ty
         sentMs.set(value, performance.now());
         return { topic: "orders", key: `${key}`, value };
       });
+      for (const [topic, values] of otherTopics) {
+        const value = `${values.length}`;
+        values.push(value);
+        records.push({ topic, key: value, value });
+      }
       await producer.transaction((it) => it.sendAll(records));
     }
   })();
@@ -121,12 +130,26 @@ async function readPlacement() {
   ).flatMap(({ name, partitions }) => partitions.map((it) => ({ ...it, name })));
 }
 
-const listReplicas = async () =>
-  (await readPlacement()).map((it) => `${it.name}-${it.partition} ${it.replicas}`);
+/** Returns the numbers of replicas and racks of each partition. */
+async function countCopies() {
+  const racks = new Map((await admin.describeCluster()).nodes.map((it) => [it.nodeId, it.rack]));
+  return new Map((await readPlacement()).map(({ name, partition, replicas }) => [
+    `${name}-${partition}`,
+    { replicas: replicas.length, racks: new Set(replicas.map((id) => racks.get(id))).size },
+  ]));
+}
+
+async function createTopic(name: string, replicationFactor: number): Promise<void> {
+  const configs = { "min.insync.replicas": `${replicationFactor - 1}` };
+  await admin.createTopics([{ name, partitions: 10, replicationFactor, configs }]);
+}
+
+const findPod = (topic: string, partition: number) =>
+  !topic.startsWith("__") && partition % 5 === 4 ? CANARIES : MAIN;
 
 function untilInSync(): Promise<void> {
   return until(async () => {
-    expect((await readPlacement()).filter(({ isr }) => isr.length !== 3)).toEqual([]);
+    expect((await readPlacement()).filter((it) => it.isr.length < it.replicas.length)).toEqual([]);
   });
 }
 
@@ -142,17 +165,15 @@ async function expectUnharmedBy(stop: () => Promise<unknown>, nodes: number[]): 
   await untilInSync();
 }
 
-let original: string[];
-
 it("a group and a transactional producer use all six brokers", async () => {
-  const configs = { "min.insync.replicas": "2" };
-  await admin.createTopics([{ name: "orders", partitions: 10, replicationFactor: 3, configs }]);
+  await createTopic("orders", 3);
+  await createTopic("payments", 2);
+  await createTopic("drafts", 3);
   stopProducer = await startProducer();
   await restartMembers(oldMember);
   await expectDelivered();
   expect(await admin.describeConfigs({ topic: "__transaction_state" }))
     .toMatchObject({ "min.insync.replicas": { value: "2" } });
-  original = await listReplicas();
 });
 
 it("the plan names no cordoned broker, which Kafka would reject even for a replica that stays", async () => {
@@ -165,6 +186,9 @@ it("the plan names no cordoned broker, which Kafka would reject even for a repli
     const { partitions } = JSON.parse(output.split("\n").at(-1)!);
     expect(partitions.flatMap((it: { replicas: number[] }) => it.replicas)).not.toContain(3);
   });
+  const refused = await run(`${apply}; echo status $?`);
+  expect(refused).toMatch(/down or cordoned.*status 1$/s);
+  expect(refused).not.toContain("Current partition replica assignment");
   const { partition, replicas } = (await readPlacement())
     .find(({ name, replicas }) => name === "orders" && replicas.includes(3))!;
   const topics = [{ name: "orders", partitions: [{ partitionIndex: partition, replicas }] }];
@@ -177,29 +201,42 @@ it("the plan names no cordoned broker, which Kafka would reject even for a repli
   await sleep(5_000); // The broker tells the controller with its next heartbeat.
 });
 
-it("the guide's commands move the replicas, and can be repeated", async () => {
-  expect(await run(apply!)).toMatch(/^SPILL .*Successfully started/ms);
-  await run(recheck!);
+it("the guide's commands move the replicas, leave no throttle, and can be repeated", async () => {
+  const readConfigs = () =>
+    Promise.all([{ broker: 1 }, { topic: "orders" }].map((it) => admin.describeConfigs(it)));
+  const [before, configs] = [await countCopies(), await readConfigs()];
+  expect(await run(`${apply} --throttle 10000000`))
+    .toMatch(/^SPILL .*throttle limit was set.*Successfully started/ms);
+  expect(await readConfigs()).toEqual(configs);
   expect(await run(apply!)).not.toContain("Successfully started");
   for (const { name, partition, replicas } of await readPlacement()) {
-    expect(replicas.toSorted()).toEqual(name === "orders" && partition % 5 === 4 ? CANARIES : MAIN);
+    expect(findPod(name, partition)).toEqual(expect.arrayContaining([...replicas]));
   }
+  expect(await countCopies()).toEqual(before);
+});
+
+it("the canary member cannot join while a member lacks its assignor", async () => {
+  await expect(run(canaryMember!)).rejects.toThrow("INCONSISTENT_GROUP_PROTOCOL");
 });
 
 it("the clients move over while the group keeps running", async () => {
-  const partitioner = canaryPartitioner({ interval: 5, canary: false });
-  await restartProducer({ partitioner, redirector: "node:4-6 => reject" });
+  await restartProducer({ partitioner: canaryPartitioner({ interval: 5, canary: false }) });
   await run(sendRegular!);
   await restartMembers(member!);
   canary = start(canaryMember!);
   await until(() => expect(canary.lines).toContain(listBlocks("text")[0]));
   await run(sendCanary!);
   await until(() => expect(canary.lines).toContain("canary"));
-  const [first] = members;
-  await restartMembers(ruledMember!);
   await expectDelivered();
-  expect(first!.lines).not.toContain("canary");
+  expect(members.flatMap(({ lines }) => lines)).not.toContain("canary");
   expect(canary.lines.filter((line) => /^record|^regular|canary member/.test(line))).toEqual([]);
+});
+
+it("regular clients work with the optional rule", async () => {
+  await run(sendWithRule!);
+  await restartMembers(`${member} ${rule}`);
+  await expectDelivered();
+  await restartMembers(member!);
 });
 
 for (const node of MAIN) {
@@ -217,21 +254,78 @@ it("the canary member warns if a member with the consumer protocol joins", async
   for (const it of members) await it.kill("SIGINT");
   await until(() => expect(canary.lines.join("\n")).toContain("assigned the regular partitions"));
   await other.kill("SIGINT");
-  await restartMembers(ruledMember!);
-  const partitioner = canaryPartitioner({ interval: 5, canary: false });
-  stopProducer = await startProducer({ partitioner, redirector: "node:4-6 => reject" });
+  await restartMembers(member!);
+  stopProducer = await startProducer({
+    partitioner: canaryPartitioner({ interval: 5, canary: false }),
+  });
 });
 
-it("undoing the rollout restores the replicas and their leaders", async () => {
-  await restartMembers(member!);
+it("a new topic fails a regular producer only if it has the optional rule", async () => {
+  await createTopic("refunds", 3);
+  const leaders = (await readPlacement())
+    .filter(({ name, partition }) => name === "refunds" && findPod(name, partition) === MAIN)
+    .map(({ leaderId }) => leaderId);
+  expect(leaders).toContainEqual(expect.toBeOneOf(CANARIES));
+  const sendKeys = (command: string) =>
+    run(
+      command.replace("echo regular", "seq -f %g:regular 100").replace("orders", "refunds") +
+        " --key-separator : --timeout 10000",
+    );
+  await sendKeys(sendRegular!);
+  await expect(sendKeys(sendWithRule!)).rejects.toThrow("rejected by rule 0");
+  otherTopics.set("refunds", []);
+});
+
+/** Runs the undo with the plan that was made for a topic before it has changed. */
+async function undoWithOutdatedPlan(topic: string, change: () => Promise<unknown>) {
+  await run(`interval=1000000; pods --plan --topic ${topic} > outdated.json`);
+  await change();
+  return await run(`pods() { cat outdated.json; }\n${undo}; echo status $?`);
+}
+
+it("a plan fails if its topic has been deleted since", async () => {
+  expect(await undoWithOutdatedPlan("drafts", () => admin.deleteTopics(["drafts"])))
+    .toMatch(/Topic drafts not found.*status 1$/s);
+});
+
+it("a plan fails if its topic has been given a third replica since, and leaves it", async () => {
+  const output = await undoWithOutdatedPlan("payments", async () => {
+    const partitions = range(10).map((i) => ({
+      partitionIndex: i,
+      replicas: findPod("payments", i),
+    }));
+    const topics = [{ name: "payments", partitions }];
+    throwOnError(await admin.call(AlterPartitionReassignments, { topics }));
+    await until(async () => {
+      const placement = (await readPlacement()).filter(({ name }) => name === "payments");
+      expect(placement.map(({ isr }) => isr.length)).toEqual(range(10).map(() => 3));
+    });
+    await admin.alterConfigs({ topic: "payments" }, { "min.insync.replicas": "2" });
+  });
+  expect(output).toMatch(/replication factor is changed from 3 to 2.*status 1$/s);
+  expect((await countCopies()).get("payments-4")).toEqual({ replicas: 3, racks: 3 });
+});
+
+it("undoing the rollout empties the canary pod, and keeps all replicas and racks", async () => {
+  const before = await countCopies();
+  await until(async () => {
+    const lags = (await admin.describeGroup("billing")).offsets
+      .filter(({ topic, partition }) => findPod(topic, partition) === CANARIES);
+    expect(lags.map(({ lag }) => lag)).toEqual([0n, 0n]);
+  });
   await canary.kill("SIGINT");
   await restartMembers(oldMember);
   await restartProducer();
-  await run(undo!);
-  await until(async () => {
-    expect(await listReplicas()).toEqual(original);
-    expect((await readPlacement()).filter((it) => it.leaderId !== it.replicas[0])).toEqual([]);
-  });
+  expect(await run(undo!)).toContain("Successfully started");
+  expect(await run(undo!)).not.toContain("Successfully started");
+  const hosts = new Set((await readPlacement()).flatMap(({ replicas }) => replicas));
+  expect(hosts).toEqual(new Set(MAIN));
+  expect(await countCopies()).toEqual(before);
+});
+
+it("no regular record waits for a main broker once the canary brokers are retired", async () => {
+  await Promise.all(CANARIES.map((node) => cluster.shutDown(node)));
+  await expectUnharmedBy(() => cluster.shutDown(1), [1]);
 });
 
 it("no regular record has failed or is lost, and each key is in order", async () => {
@@ -240,6 +334,12 @@ it("no regular record has failed or is lost, and each key is in order", async ()
   console.log(`${printedMs.size} records have been delivered.`);
   for (const numbers of printedByKey.values()) {
     expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+  }
+  for (const [topic, values] of otherTopics) {
+    const output = await run(`kafka-wire consume --topic ${topic} --from-beginning --until-end`);
+    const numbers = output.split("\n").filter((line) => /^\d+$/.test(line));
+    expect(numbers.toSorted()).toEqual(values.toSorted());
+    console.log(`${topic} has all of its ${values.length} records.`);
   }
 });
 
