@@ -63,6 +63,7 @@ function emitInit(
       // Editors do not follow the link, and this is the type that people see as they write.
       out.doc(
         ...wrapDescription(field.about),
+        `${formatFieldDetails(field.whenOmitted ? { ...field, hasDefault: false } : field)}.`,
         `See {@linkcode ${struct.type}.${name}}.${fallback}`,
         ...findProposal(field) ? ["", "@experimental"] : [],
       );

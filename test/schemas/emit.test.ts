@@ -15,6 +15,12 @@ function emitCode(schema: object): string {
 const DATA = { type: "data", validVersions: "0-3", flexibleVersions: "2+" };
 
 describe("emitMessageFile()", () => {
+  it("gives a field's versions in the input type too", () => {
+    const fields = [{ name: "Rack", type: "string", versions: "2+", nullableVersions: "3+" }];
+    expect(emitCode({ ...DATA, name: "M", fields }).split("export interface MInit")[1])
+      .toContain("Type string, versions 2+, nullable in 3+.");
+  });
+
   it("describes both the decoded and the input type, and prefers a field's own text", () => {
     const field = { type: "int32", versions: "0+" };
     const fields = [{ ...field, name: "Port", about: "Own." }, { ...field, name: "Size" }];

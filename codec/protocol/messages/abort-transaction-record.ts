@@ -122,6 +122,7 @@ export interface AbortTransactionRecordInit {
   /**
    * Text for people who read the log, such as `Controller failover`, or null. It has no effect.
    *
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    * See {@linkcode AbortTransactionRecord.reason}.
    */
   reason?: string | null | undefined;

@@ -126,6 +126,7 @@ export interface AbortedTxnInit {
    * The producer whose transaction was aborted. A `read_committed` consumer discards its batches
    * from `firstOffset` to `lastOffset`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode AbortedTxn.producerId}.
    */
   producerId: bigint;
@@ -133,12 +134,14 @@ export interface AbortedTxnInit {
    * The offset of the transaction's first record in this partition. It can be in an earlier segment
    * than this entry.
    *
+   * Type int64, versions 0+.
    * See {@linkcode AbortedTxn.firstOffset}.
    */
   firstOffset: bigint;
   /**
    * The offset of the abort marker that ended the transaction in this partition.
    *
+   * Type int64, versions 0+.
    * See {@linkcode AbortedTxn.lastOffset}.
    */
   lastOffset: bigint;
@@ -146,6 +149,7 @@ export interface AbortedTxnInit {
    * The first offset of the oldest transaction that was still open after this abort, or
    * `lastOffset` + 1 if there was none. It lets the broker end its search of the index early.
    *
+   * Type int64, versions 0+.
    * See {@linkcode AbortedTxn.lastStableOffset}.
    */
   lastStableOffset: bigint;

@@ -194,6 +194,7 @@ export interface AccessControlEntryRecordInit {
    * A random UUID that the controller assigns to the ACL. A RemoveAccessControlEntryRecord refers
    * to the ACL by it.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AccessControlEntryRecord.id}.
    */
   id: string;
@@ -201,6 +202,7 @@ export interface AccessControlEntryRecordInit {
    * An `AclResourceType`: TOPIC (2), GROUP (3), CLUSTER (4), TRANSACTIONAL_ID (5), DELEGATION_TOKEN
    * (6) or USER (7).
    *
+   * Type int8, versions 0+.
    * See {@linkcode AccessControlEntryRecord.resourceType}.
    */
   resourceType: number;
@@ -208,6 +210,7 @@ export interface AccessControlEntryRecordInit {
    * The name or prefix of the resources that the ACL covers, depending on `patternType`. The
    * literal name `*` covers all of the type, and the cluster is named `kafka-cluster`.
    *
+   * Type string, versions 0+.
    * See {@linkcode AccessControlEntryRecord.resourceName}.
    */
   resourceName: string;
@@ -215,12 +218,14 @@ export interface AccessControlEntryRecordInit {
    * An `AclPatternType`: LITERAL (3) if `resourceName` is a whole name, or PREFIXED (4) if it
    * covers all names that start with it.
    *
+   * Type int8, versions 0+.
    * See {@linkcode AccessControlEntryRecord.patternType}.
    */
   patternType: number;
   /**
    * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` matches everyone.
    *
+   * Type string, versions 0+.
    * See {@linkcode AccessControlEntryRecord.principal}.
    */
   principal: string;
@@ -228,6 +233,7 @@ export interface AccessControlEntryRecordInit {
    * The IP address of the clients that the ACL applies to, or `*` for all addresses. From Kafka
    * 4.4, it can also be a CIDR range. Host names are not resolved.
    *
+   * Type string, versions 0+.
    * See {@linkcode AccessControlEntryRecord.host}.
    */
   host: string;
@@ -235,6 +241,7 @@ export interface AccessControlEntryRecordInit {
    * The `AclOperation` that is allowed or denied, such as READ (3) or WRITE (4). ALL (2) covers
    * every operation.
    *
+   * Type int8, versions 0+.
    * See {@linkcode AccessControlEntryRecord.operation}.
    */
   operation: number;
@@ -242,6 +249,7 @@ export interface AccessControlEntryRecordInit {
    * An `AclPermissionType`: DENY (2) or ALLOW (3). If ACLs of both kinds match a request, it is
    * denied.
    *
+   * Type int8, versions 0+.
    * See {@linkcode AccessControlEntryRecord.permissionType}.
    */
   permissionType: number;

@@ -160,6 +160,7 @@ export interface AddOffsetsToTxnRequestInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 0+, entity type transactionalId.
    * See {@linkcode AddOffsetsToTxnRequest.transactionalId}.
    */
   transactionalId: string;
@@ -167,6 +168,7 @@ export interface AddOffsetsToTxnRequestInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode AddOffsetsToTxnRequest.producerId}.
    */
   producerId: bigint;
@@ -174,6 +176,7 @@ export interface AddOffsetsToTxnRequestInit {
    * Increases when the producer ID is initialized again, so that brokers can reject requests from
    * an earlier instance.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AddOffsetsToTxnRequest.producerEpoch}.
    */
   producerEpoch: number;
@@ -181,6 +184,7 @@ export interface AddOffsetsToTxnRequestInit {
    * The consumer group whose offsets the transaction will commit, which determines the partition of
    * `__consumer_offsets` to add. It requires READ permission.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode AddOffsetsToTxnRequest.groupId}.
    */
   groupId: string;
@@ -319,6 +323,7 @@ export interface AddOffsetsToTxnResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AddOffsetsToTxnResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -326,6 +331,7 @@ export interface AddOffsetsToTxnResponseInit {
    * 0 on success. Errors include NOT_COORDINATOR (16), GROUP_AUTHORIZATION_FAILED (30),
    * INVALID_PRODUCER_ID_MAPPING (49), CONCURRENT_TRANSACTIONS (51) and PRODUCER_FENCED (90).
    *
+   * Type int16, versions 0+.
    * See {@linkcode AddOffsetsToTxnResponse.errorCode}.
    */
   errorCode?: number | undefined;

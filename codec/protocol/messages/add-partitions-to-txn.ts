@@ -150,6 +150,7 @@ export interface AddPartitionsToTxnRequestTopicInit {
    * The topic that the transaction writes to. A client needs WRITE permission on it, and cannot add
    * internal topics.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AddPartitionsToTxnRequestTopic.name}.
    */
   name: string;
@@ -157,6 +158,7 @@ export interface AddPartitionsToTxnRequestTopicInit {
    * The numbers of the partitions to add or verify. Adding one that is already in the transaction
    * has no effect.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode AddPartitionsToTxnRequestTopic.partitions}.
    */
   partitions: readonly number[];
@@ -222,6 +224,7 @@ export interface AddPartitionsToTxnRequestTransactionInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 4+, entity type transactionalId.
    * See {@linkcode AddPartitionsToTxnRequestTransaction.transactionalId}.
    */
   transactionalId: string;
@@ -229,6 +232,7 @@ export interface AddPartitionsToTxnRequestTransactionInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 4+, entity type producerId.
    * See {@linkcode AddPartitionsToTxnRequestTransaction.producerId}.
    */
   producerId: bigint;
@@ -236,6 +240,7 @@ export interface AddPartitionsToTxnRequestTransactionInit {
    * Increases when the producer ID is initialized again, so that brokers can reject requests from
    * an earlier instance.
    *
+   * Type int16, versions 4+.
    * See {@linkcode AddPartitionsToTxnRequestTransaction.producerEpoch}.
    */
   producerEpoch: number;
@@ -243,12 +248,14 @@ export interface AddPartitionsToTxnRequestTransactionInit {
    * If true, the coordinator adds nothing and only checks that the partitions are already in the
    * transaction. Leaders do this before an append to prevent hanging transactions (KIP-890).
    *
+   * Type bool, versions 4+, default false.
    * See {@linkcode AddPartitionsToTxnRequestTransaction.verifyOnly}.
    */
   verifyOnly?: boolean | undefined;
   /**
    * The partitions to add to this transaction or to verify, grouped by topic.
    *
+   * Type []AddPartitionsToTxnTopic, versions 4+.
    * See {@linkcode AddPartitionsToTxnRequestTransaction.topics}.
    */
   topics: readonly AddPartitionsToTxnRequestTopicInit[];
@@ -329,6 +336,7 @@ export interface AddPartitionsToTxnRequestInit {
    * One entry for each transaction that a broker needs to verify or extend. This form requires
    * CLUSTER_ACTION permission; clients use the `v3AndBelow` fields.
    *
+   * Type []AddPartitionsToTxnTransaction, versions 4+.
    * See {@linkcode AddPartitionsToTxnRequest.transactions}.
    */
   transactions?: readonly AddPartitionsToTxnRequestTransactionInit[] | undefined;
@@ -336,6 +344,7 @@ export interface AddPartitionsToTxnRequestInit {
    * The producer's `transactional.id` config, on which it needs WRITE permission. From version 4,
    * it is in `transactions`.
    *
+   * Type string, versions 0-3, entity type transactionalId.
    * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTransactionalId}.
    */
   v3AndBelowTransactionalId?: string | undefined;
@@ -343,6 +352,7 @@ export interface AddPartitionsToTxnRequestInit {
    * The ID that InitProducerId returned. One that does not belong to the transactional ID fails
    * with INVALID_PRODUCER_ID_MAPPING (49).
    *
+   * Type int64, versions 0-3, entity type producerId.
    * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowProducerId}.
    */
   v3AndBelowProducerId?: bigint | undefined;
@@ -350,6 +360,7 @@ export interface AddPartitionsToTxnRequestInit {
    * The epoch that InitProducerId returned. Any but the current one fails with PRODUCER_FENCED
    * (90), or INVALID_PRODUCER_EPOCH (47) before version 2.
    *
+   * Type int16, versions 0-3.
    * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowProducerEpoch}.
    */
   v3AndBelowProducerEpoch?: number | undefined;
@@ -357,6 +368,7 @@ export interface AddPartitionsToTxnRequestInit {
    * The partitions that the producer is about to write to, grouped by topic. Adding the first
    * partition starts the transaction and its timeout.
    *
+   * Type []AddPartitionsToTxnTopic, versions 0-3.
    * See {@linkcode AddPartitionsToTxnRequest.v3AndBelowTopics}.
    */
   v3AndBelowTopics?: readonly AddPartitionsToTxnRequestTopicInit[] | undefined;
@@ -645,6 +657,7 @@ export interface AddPartitionsToTxnResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionIndex}.
    */
   partitionIndex: number;
@@ -653,6 +666,7 @@ export interface AddPartitionsToTxnResponsePartitionResultInit {
    * (51), PRODUCER_FENCED (90), and OPERATION_NOT_ATTEMPTED (55) if another partition was unknown
    * or not authorized.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AddPartitionsToTxnResponsePartitionResult.partitionErrorCode}.
    */
   partitionErrorCode: number;
@@ -691,12 +705,14 @@ export interface AddPartitionsToTxnResponseTopicResultInit {
    * The topic as it was named in the request. Match results to the request by this name, and not by
    * position.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AddPartitionsToTxnResponseTopicResult.name}.
    */
   name: string;
   /**
    * The outcome for each requested partition of this topic, including those that succeeded.
    *
+   * Type []AddPartitionsToTxnPartitionResult, versions 0+.
    * See {@linkcode AddPartitionsToTxnResponseTopicResult.resultsByPartition}.
    */
   resultsByPartition: readonly AddPartitionsToTxnResponsePartitionResultInit[];
@@ -735,12 +751,14 @@ export interface AddPartitionsToTxnResponseResultInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 4+, entity type transactionalId.
    * See {@linkcode AddPartitionsToTxnResponseResult.transactionalId}.
    */
   transactionalId: string;
   /**
    * The outcome for the requested partitions of this transaction, grouped by topic.
    *
+   * Type []AddPartitionsToTxnTopicResult, versions 4+.
    * See {@linkcode AddPartitionsToTxnResponseResult.topicResults}.
    */
   topicResults: readonly AddPartitionsToTxnResponseTopicResultInit[];
@@ -811,6 +829,7 @@ export interface AddPartitionsToTxnResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AddPartitionsToTxnResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -818,12 +837,14 @@ export interface AddPartitionsToTxnResponseInit {
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31), or 0. Errors for one
    * transaction are reported in each of its partitions.
    *
+   * Type int16, versions 4+, ignorable.
    * See {@linkcode AddPartitionsToTxnResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * One entry for each transaction in a broker's request, in no particular order.
    *
+   * Type []AddPartitionsToTxnResult, versions 4+.
    * See {@linkcode AddPartitionsToTxnResponse.resultsByTransaction}.
    */
   resultsByTransaction?: readonly AddPartitionsToTxnResponseResultInit[] | undefined;
@@ -831,6 +852,7 @@ export interface AddPartitionsToTxnResponseInit {
    * The outcome for each partition in a client's request, grouped by topic. An error for the whole
    * transaction is repeated in every partition.
    *
+   * Type []AddPartitionsToTxnTopicResult, versions 0-3.
    * See {@linkcode AddPartitionsToTxnResponse.resultsByTopicV3AndBelow}.
    */
   resultsByTopicV3AndBelow?: readonly AddPartitionsToTxnResponseTopicResultInit[] | undefined;

@@ -136,18 +136,21 @@ export interface AddRaftVoterRequestListenerInit {
   /**
    * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
    *
+   * Type string, versions 0+.
    * See {@linkcode AddRaftVoterRequestListener.name}.
    */
   name: string;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode AddRaftVoterRequestListener.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode AddRaftVoterRequestListener.port}.
    */
   port: number;
@@ -239,6 +242,7 @@ export interface AddRaftVoterRequestInit {
    * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AddRaftVoterRequest.clusterId}.
    */
   clusterId: string | null;
@@ -246,6 +250,7 @@ export interface AddRaftVoterRequestInit {
    * How long the sender allows for the change, in milliseconds. Kafka's quorum leader does not read
    * it, and applies its own request timeout instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AddRaftVoterRequest.timeoutMs}.
    */
   timeoutMs: number;
@@ -253,6 +258,7 @@ export interface AddRaftVoterRequestInit {
    * The `node.id` config of the controller to add. If a voter already has this ID, even with
    * another directory ID, the request fails with DUPLICATE_VOTER (126).
    *
+   * Type int32, versions 0+.
    * See {@linkcode AddRaftVoterRequest.voterId}.
    */
   voterId: number;
@@ -260,6 +266,7 @@ export interface AddRaftVoterRequestInit {
    * The `directory.id` in the `meta.properties` file of the new controller's metadata log
    * directory. The zero UUID fails with INVALID_REQUEST (42).
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AddRaftVoterRequest.voterDirectoryId}.
    */
   voterDirectoryId: string;
@@ -268,6 +275,7 @@ export interface AddRaftVoterRequestInit {
    * is first in the leader's `controller.listener.names`, or the request fails with INVALID_REQUEST
    * (42).
    *
+   * Type []Listener, versions 0+.
    * See {@linkcode AddRaftVoterRequest.listeners}.
    */
   listeners: readonly AddRaftVoterRequestListenerInit[];
@@ -276,6 +284,7 @@ export interface AddRaftVoterRequestInit {
    * the change is in its own log, which a controller that joins automatically needs so that it can
    * resume fetching.
    *
+   * Type bool, versions 1+, default true.
    * See {@linkcode AddRaftVoterRequest.ackWhenCommitted}.
    */
   ackWhenCommitted?: boolean | undefined;
@@ -466,6 +475,7 @@ export interface AddRaftVoterResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AddRaftVoterResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -474,6 +484,7 @@ export interface AddRaftVoterResponseInit {
    * DUPLICATE_VOTER (126), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
    * 0).
    *
+   * Type int16, versions 0+.
    * See {@linkcode AddRaftVoterResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -481,6 +492,7 @@ export interface AddRaftVoterResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, ignorable.
    * See {@linkcode AddRaftVoterResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;

@@ -143,6 +143,7 @@ export interface AllocateProducerIdsRequestInit {
    * The node ID of the broker that will own the block. The controller records it in the metadata
    * log with the allocation.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode AllocateProducerIdsRequest.brokerId}.
    */
   brokerId: number;
@@ -150,6 +151,7 @@ export interface AllocateProducerIdsRequestInit {
    * The epoch that the sender received when it registered. If it is not that of the current
    * registration, the request fails with STALE_BROKER_EPOCH (77).
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode AllocateProducerIdsRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -306,6 +308,7 @@ export interface AllocateProducerIdsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AllocateProducerIdsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -313,6 +316,7 @@ export interface AllocateProducerIdsResponseInit {
    * 0 if a block was reserved. Errors include STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) and
    * CLUSTER_AUTHORIZATION_FAILED (31).
    *
+   * Type int16, versions 0+.
    * See {@linkcode AllocateProducerIdsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -320,6 +324,7 @@ export interface AllocateProducerIdsResponseInit {
    * The lowest ID of the block. The broker may assign the IDs from here up to, but not including,
    * this value plus `producerIdLen`.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode AllocateProducerIdsResponse.producerIdStart}.
    */
   producerIdStart: bigint;
@@ -327,6 +332,7 @@ export interface AllocateProducerIdsResponseInit {
    * How many consecutive IDs the block contains, which is 1000 in Kafka. IDs that are unused when
    * the broker stops are never assigned.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AllocateProducerIdsResponse.producerIdLen}.
    */
   producerIdLen: number;

@@ -143,6 +143,7 @@ export interface AlterClientQuotasRequestEntityDataInit {
    * What `entityName` refers to: `user`, `client-id` or `ip`. Combining `ip` with either of the
    * others fails with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterClientQuotasRequestEntityData.entityType}.
    */
   entityType: string;
@@ -150,6 +151,7 @@ export interface AlterClientQuotasRequestEntityDataInit {
    * The user name, client ID or IP address, which must not be empty. Null selects the default
    * entity, whose quotas apply where no more specific one is set.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterClientQuotasRequestEntityData.entityName}.
    */
   entityName: string | null;
@@ -199,6 +201,7 @@ export interface AlterClientQuotasRequestOpDataInit {
    * The kind of quota: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
    * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterClientQuotasRequestOpData.key}.
    */
   key: string;
@@ -207,6 +210,7 @@ export interface AlterClientQuotasRequestOpDataInit {
    * percentage of one thread's time. It must be positive, and a whole number for byte and
    * connection rates.
    *
+   * Type float64, versions 0+.
    * See {@linkcode AlterClientQuotasRequestOpData.value}.
    */
   value: number;
@@ -214,6 +218,7 @@ export interface AlterClientQuotasRequestOpDataInit {
    * Set this to true to delete the quota, so that a less specific one applies if there is any.
    * `value` is then ignored.
    *
+   * Type bool, versions 0+.
    * See {@linkcode AlterClientQuotasRequestOpData.remove}. Default: false.
    */
   remove?: boolean | undefined;
@@ -253,6 +258,7 @@ export interface AlterClientQuotasRequestEntryDataInit {
    * Whom the quotas apply to: one part for a user, a client ID or an IP address, or two for a user
    * combined with a client ID. It must not be empty.
    *
+   * Type []EntityData, versions 0+.
    * See {@linkcode AlterClientQuotasRequestEntryData.entity}.
    */
   entity: readonly AlterClientQuotasRequestEntityDataInit[];
@@ -260,6 +266,7 @@ export interface AlterClientQuotasRequestEntryDataInit {
    * The changes to this entity's quotas, with at most one for each key. Quotas that are not listed
    * keep their values.
    *
+   * Type []OpData, versions 0+.
    * See {@linkcode AlterClientQuotasRequestEntryData.ops}.
    */
   ops: readonly AlterClientQuotasRequestOpDataInit[];
@@ -310,12 +317,14 @@ export interface AlterClientQuotasRequestInit {
    * One entry for each entity to change, which succeeds or fails separately. An entity that is
    * listed twice fails with INVALID_REQUEST (42).
    *
+   * Type []EntryData, versions 0+.
    * See {@linkcode AlterClientQuotasRequest.entries}.
    */
   entries: readonly AlterClientQuotasRequestEntryDataInit[];
   /**
    * Set this to true to check the changes and receive any errors without applying them.
    *
+   * Type bool, versions 0+.
    * See {@linkcode AlterClientQuotasRequest.validateOnly}. Default: false.
    */
   validateOnly?: boolean | undefined;
@@ -583,12 +592,14 @@ export interface AlterClientQuotasResponseEntityDataInit {
   /**
    * What `entityName` refers to, as in the request: `user`, `client-id` or `ip`.
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterClientQuotasResponseEntityData.entityType}.
    */
   entityType: string;
   /**
    * The user name, client ID or IP address from the request, or null for the default entity.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterClientQuotasResponseEntityData.entityName}.
    */
   entityName: string | null;
@@ -636,6 +647,7 @@ export interface AlterClientQuotasResponseEntryDataInit {
    * 0 if the changes were accepted. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
    * INVALID_REQUEST (42) for an invalid entity, key or value.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterClientQuotasResponseEntryData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -643,12 +655,14 @@ export interface AlterClientQuotasResponseEntryDataInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterClientQuotasResponseEntryData.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The entity from the request that this result is for. Its parts can be in a different order.
    *
+   * Type []EntityData, versions 0+.
    * See {@linkcode AlterClientQuotasResponseEntryData.entity}.
    */
   entity: readonly AlterClientQuotasResponseEntityDataInit[];
@@ -700,6 +714,7 @@ export interface AlterClientQuotasResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterClientQuotasResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -707,6 +722,7 @@ export interface AlterClientQuotasResponseInit {
    * One result for each distinct entity in the request, in no particular order. Match them by
    * `entity`.
    *
+   * Type []EntryData, versions 0+.
    * See {@linkcode AlterClientQuotasResponse.entries}.
    */
   entries: readonly AlterClientQuotasResponseEntryDataInit[];

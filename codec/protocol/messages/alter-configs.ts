@@ -128,6 +128,7 @@ export interface AlterConfigsRequestAlterableConfigInit {
    * The key of the config, such as `retention.ms`. A key that appears twice for one resource fails
    * with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterConfigsRequestAlterableConfig.name}.
    */
   name: string;
@@ -135,6 +136,7 @@ export interface AlterConfigsRequestAlterableConfigInit {
    * The new value as a string, with commas between the items of a list. Null fails with
    * INVALID_REQUEST (42): to delete an override, leave the config out.
    *
+   * Type string, versions 0+, nullable in 0+, secret.
    * See {@linkcode AlterConfigsRequestAlterableConfig.value}.
    */
   value: string | null;
@@ -184,6 +186,7 @@ export interface AlterConfigsRequestResourceInit {
    * A `ConfigResourceType`: 2 for a topic, 4 for a broker, 16 for a client metrics subscription or
    * 32 for a group. Broker loggers (8) can be changed only with IncrementalAlterConfigs.
    *
+   * Type int8, versions 0+.
    * See {@linkcode AlterConfigsRequestResource.resourceType}.
    */
   resourceType: number;
@@ -192,6 +195,7 @@ export interface AlterConfigsRequestResourceInit {
    * be that of the receiving broker. For resource type 4, an empty string selects the defaults of
    * all brokers.
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterConfigsRequestResource.resourceName}.
    */
   resourceName: string;
@@ -199,6 +203,7 @@ export interface AlterConfigsRequestResourceInit {
    * The complete new set of overrides. Existing overrides that are not listed are deleted, so an
    * empty list deletes all of them.
    *
+   * Type []AlterableConfig, versions 0+.
    * See {@linkcode AlterConfigsRequestResource.configs}.
    */
   configs: readonly AlterConfigsRequestAlterableConfigInit[];
@@ -251,12 +256,14 @@ export interface AlterConfigsRequestInit {
    * The resources to reconfigure, each of which succeeds or fails as a whole. A resource that is
    * listed twice fails with INVALID_REQUEST (42).
    *
+   * Type []AlterConfigsResource, versions 0+.
    * See {@linkcode AlterConfigsRequest.resources}.
    */
   resources: readonly AlterConfigsRequestResourceInit[];
   /**
    * Set this to true to check the configs and receive any errors without changing anything.
    *
+   * Type bool, versions 0+.
    * See {@linkcode AlterConfigsRequest.validateOnly}. Default: false.
    */
   validateOnly?: boolean | undefined;
@@ -485,6 +492,7 @@ export interface AlterConfigsResponseResourceResponseInit {
    * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29), and INVALID_REQUEST (42) for a
    * duplicate or a null value.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterConfigsResponseResourceResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -492,12 +500,14 @@ export interface AlterConfigsResponseResourceResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterConfigsResponseResourceResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
    *
+   * Type int8, versions 0+.
    * See {@linkcode AlterConfigsResponseResourceResponse.resourceType}.
    */
   resourceType: number;
@@ -505,6 +515,7 @@ export interface AlterConfigsResponseResourceResponseInit {
    * The name from the request. Together with `resourceType`, it identifies the resource that this
    * result is for.
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterConfigsResponseResourceResponse.resourceName}.
    */
   resourceName: string;
@@ -558,6 +569,7 @@ export interface AlterConfigsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterConfigsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -565,6 +577,7 @@ export interface AlterConfigsResponseInit {
    * One entry for each requested resource, including those that failed. Match them to the request
    * by `resourceType` and `resourceName`.
    *
+   * Type []AlterConfigsResourceResponse, versions 0+.
    * See {@linkcode AlterConfigsResponse.responses}.
    */
   responses: readonly AlterConfigsResponseResourceResponseInit[];

@@ -147,6 +147,7 @@ export interface AlterPartitionReassignmentsRequestReassignablePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -155,6 +156,7 @@ export interface AlterPartitionReassignmentsRequestReassignablePartitionInit {
    * leader first. Null cancels the reassignment in progress and removes the replicas that it was
    * adding.
    *
+   * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    * See {@linkcode AlterPartitionReassignmentsRequestReassignablePartition.replicas}.
    */
   replicas?: readonly number[] | null | undefined;
@@ -194,6 +196,7 @@ export interface AlterPartitionReassignmentsRequestReassignableTopicInit {
    * The name of the topic. If it does not exist, each of its partitions fails with
    * UNKNOWN_TOPIC_OR_PARTITION (3).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.name}.
    */
   name: string;
@@ -201,6 +204,7 @@ export interface AlterPartitionReassignmentsRequestReassignableTopicInit {
    * One target for each partition to change. Each succeeds or fails separately, and replaces any
    * reassignment of that partition that is in progress.
    *
+   * Type []ReassignablePartition, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsRequestReassignableTopic.partitions}.
    */
   partitions: readonly AlterPartitionReassignmentsRequestReassignablePartitionInit[];
@@ -263,6 +267,7 @@ export interface AlterPartitionReassignmentsRequestInit {
    * How long the controller may take to accept the request, in milliseconds. It does not limit how
    * long the data takes to move.
    *
+   * Type int32, versions 0+, default 60000.
    * See {@linkcode AlterPartitionReassignmentsRequest.timeoutMs}.
    */
   timeoutMs?: number | undefined;
@@ -270,6 +275,7 @@ export interface AlterPartitionReassignmentsRequestInit {
    * Set this to false to reject, with INVALID_REPLICATION_FACTOR (38), any partition whose number
    * of replicas would change (KIP-860).
    *
+   * Type bool, versions 1+, default true.
    * See {@linkcode AlterPartitionReassignmentsRequest.allowReplicationFactorChange}.
    */
   allowReplicationFactorChange?: boolean | undefined;
@@ -277,6 +283,7 @@ export interface AlterPartitionReassignmentsRequestInit {
    * The partitions to reassign, grouped by topic. Reassignments of partitions that are not listed
    * continue unchanged.
    *
+   * Type []ReassignableTopic, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsRequest.topics}.
    */
   topics: readonly AlterPartitionReassignmentsRequestReassignableTopicInit[];
@@ -505,6 +512,7 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.partitionIndex}.
    */
   partitionIndex: number;
@@ -513,6 +521,7 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
    * or a duplicate or unregistered broker, and NO_REASSIGNMENT_IN_PROGRESS (85) if there was
    * nothing to cancel.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -520,6 +529,7 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterPartitionReassignmentsResponseReassignablePartitionResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -556,12 +566,14 @@ export interface AlterPartitionReassignmentsResponseReassignableTopicResponseIni
   /**
    * The topic name from the request, by which the client matches these results.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.name}.
    */
   name: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []ReassignablePartitionResponse, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsResponseReassignableTopicResponse.partitions}.
    */
   partitions: readonly AlterPartitionReassignmentsResponseReassignablePartitionResponseInit[];
@@ -642,6 +654,7 @@ export interface AlterPartitionReassignmentsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -649,6 +662,7 @@ export interface AlterPartitionReassignmentsResponseInit {
    * Repeats the value from the request: whether reassignments were permitted to change the number
    * of replicas (KIP-860).
    *
+   * Type bool, versions 1+, default true, ignorable.
    * See {@linkcode AlterPartitionReassignmentsResponse.allowReplicationFactorChange}.
    */
   allowReplicationFactorChange?: boolean | undefined;
@@ -656,6 +670,7 @@ export interface AlterPartitionReassignmentsResponseInit {
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
    * (41). If it is 0, individual partitions can still have failed.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -663,6 +678,7 @@ export interface AlterPartitionReassignmentsResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterPartitionReassignmentsResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -670,6 +686,7 @@ export interface AlterPartitionReassignmentsResponseInit {
    * The outcome for every requested partition, grouped by topic. Check the top-level `errorCode`
    * first.
    *
+   * Type []ReassignableTopicResponse, versions 0+.
    * See {@linkcode AlterPartitionReassignmentsResponse.responses}.
    */
   responses: readonly AlterPartitionReassignmentsResponseReassignableTopicResponseInit[];

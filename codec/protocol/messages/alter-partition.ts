@@ -142,6 +142,7 @@ export interface AlterPartitionRequestBrokerStateInit {
    * The node ID of an assigned replica. If that broker is fenced, shutting down or not registered,
    * the partition fails with INELIGIBLE_REPLICA (107).
    *
+   * Type int32, versions 3+, entity type brokerId.
    * See {@linkcode AlterPartitionRequestBrokerState.brokerId}.
    */
   brokerId: number;
@@ -149,6 +150,7 @@ export interface AlterPartitionRequestBrokerStateInit {
    * That broker's epoch as the leader knows it, or -1 to skip the check. If it differs from the
    * current registration, the partition fails with INELIGIBLE_REPLICA (107).
    *
+   * Type int64, versions 3+, default -1.
    * See {@linkcode AlterPartitionRequestBrokerState.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -223,6 +225,7 @@ export interface AlterPartitionRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionRequestPartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -230,6 +233,7 @@ export interface AlterPartitionRequestPartitionDataInit {
    * The epoch in which the sender leads the partition. If the controller has a newer one, the
    * partition fails with FENCED_LEADER_EPOCH (74).
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionRequestPartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -237,6 +241,7 @@ export interface AlterPartitionRequestPartitionDataInit {
    * The node IDs of the whole proposed ISR, which must include the leader. From version 3,
    * `newIsrWithEpochs` replaces this field.
    *
+   * Type []int32, versions 0-2, entity type brokerId.
    * See {@linkcode AlterPartitionRequestPartitionData.newIsr}.
    */
   newIsr?: readonly number[] | undefined;
@@ -244,6 +249,7 @@ export interface AlterPartitionRequestPartitionDataInit {
    * The whole proposed ISR, which must include the leader. The broker epochs keep out a replica
    * that has restarted, and may have lost data, since it caught up (KIP-903).
    *
+   * Type []BrokerState, versions 3+.
    * See {@linkcode AlterPartitionRequestPartitionData.newIsrWithEpochs}.
    */
   newIsrWithEpochs?: readonly AlterPartitionRequestBrokerStateInit[] | undefined;
@@ -252,6 +258,7 @@ export interface AlterPartitionRequestPartitionDataInit {
    * (KIP-704). With 1, the ISR must contain only the leader. The state cannot be changed from 0 to
    * 1.
    *
+   * Type int8, versions 1+, default 0.
    * See {@linkcode AlterPartitionRequestPartitionData.leaderRecoveryState}.
    */
   leaderRecoveryState?: number | undefined;
@@ -259,6 +266,7 @@ export interface AlterPartitionRequestPartitionDataInit {
    * The version of the partition's state on which the proposal is based. If the controller has
    * changed the partition since, it fails with INVALID_UPDATE_VERSION (95).
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionRequestPartitionData.partitionEpoch}.
    */
   partitionEpoch: number;
@@ -304,6 +312,7 @@ export interface AlterPartitionRequestTopicDataInit {
   /**
    * The topic that the partitions belong to. From version 2, `topicId` replaces this field.
    *
+   * Type string, versions 0-1, ignorable, entity type topicName.
    * See {@linkcode AlterPartitionRequestTopicData.topicName}.
    */
   topicName?: string | undefined;
@@ -311,12 +320,14 @@ export interface AlterPartitionRequestTopicDataInit {
    * Identifies the topic in place of its name (KIP-841). If the controller does not know it, the
    * partitions fail with UNKNOWN_TOPIC_ID (100).
    *
+   * Type uuid, versions 2+, ignorable.
    * See {@linkcode AlterPartitionRequestTopicData.topicId}.
    */
   topicId?: string | undefined;
   /**
    * One proposal for each partition, which the controller accepts or rejects separately.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode AlterPartitionRequestTopicData.partitions}.
    */
   partitions: readonly AlterPartitionRequestPartitionDataInit[];
@@ -375,6 +386,7 @@ export interface AlterPartitionRequestInit {
   /**
    * The node ID of the sender. Any listed partition that it does not lead fails.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode AlterPartitionRequest.brokerId}.
    */
   brokerId: number;
@@ -382,6 +394,7 @@ export interface AlterPartitionRequestInit {
    * The epoch that the sender received when it registered. If it is not that of the current
    * registration, the request fails with STALE_BROKER_EPOCH (77).
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode AlterPartitionRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -389,6 +402,7 @@ export interface AlterPartitionRequestInit {
    * The proposed changes, grouped by topic. A broker batches the pending changes of all its
    * partitions into one request.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode AlterPartitionRequest.topics}.
    */
   topics: readonly AlterPartitionRequestTopicDataInit[];
@@ -730,6 +744,7 @@ export interface AlterPartitionResponsePartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -738,18 +753,21 @@ export interface AlterPartitionResponsePartitionDataInit {
    * (95) and INELIGIBLE_REPLICA (107). NEW_LEADER_ELECTED (108) means that the change completed a
    * reassignment that replaced the leader.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterPartitionResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The node ID of the leader after the change, which on success is the sender of the request.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode AlterPartitionResponsePartitionData.leaderId}.
    */
   leaderId: number;
   /**
    * The leader epoch that the controller has recorded for the partition after the change.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionResponsePartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -757,6 +775,7 @@ export interface AlterPartitionResponsePartitionDataInit {
    * The node IDs of the in-sync replicas that the controller committed. They can differ from the
    * proposal if it completed a reassignment that removes replicas.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode AlterPartitionResponsePartitionData.isr}.
    */
   isr: readonly number[];
@@ -764,6 +783,7 @@ export interface AlterPartitionResponsePartitionDataInit {
    * The committed state: 0 if the leader has recovered, or 1 if it is still recovering from an
    * unclean election (KIP-704).
    *
+   * Type int8, versions 1+, default 0, ignorable.
    * See {@linkcode AlterPartitionResponsePartitionData.leaderRecoveryState}.
    */
   leaderRecoveryState?: number | undefined;
@@ -771,6 +791,7 @@ export interface AlterPartitionResponsePartitionDataInit {
    * The version of the partition's state after the change, which the leader must send with its next
    * proposal.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionResponsePartitionData.partitionEpoch}.
    */
   partitionEpoch: number;
@@ -816,6 +837,7 @@ export interface AlterPartitionResponseTopicDataInit {
   /**
    * The topic name from the request. From version 2, `topicId` replaces this field.
    *
+   * Type string, versions 0-1, ignorable, entity type topicName.
    * See {@linkcode AlterPartitionResponseTopicData.topicName}.
    */
   topicName?: string | undefined;
@@ -823,12 +845,14 @@ export interface AlterPartitionResponseTopicDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 2+, ignorable.
    * See {@linkcode AlterPartitionResponseTopicData.topicId}.
    */
   topicId?: string | undefined;
   /**
    * One entry for each proposal. The state in an entry is meaningful only if its `errorCode` is 0.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode AlterPartitionResponseTopicData.partitions}.
    */
   partitions: readonly AlterPartitionResponsePartitionDataInit[];
@@ -889,6 +913,7 @@ export interface AlterPartitionResponseInit {
    * A delay imposed by a quota, in milliseconds. The KRaft controller does not throttle this API,
    * so it is 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterPartitionResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -896,6 +921,7 @@ export interface AlterPartitionResponseInit {
    * An error for the whole request, such as STALE_BROKER_EPOCH (77), NOT_CONTROLLER (41) or
    * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, individual partitions can still have failed.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterPartitionResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -903,6 +929,7 @@ export interface AlterPartitionResponseInit {
    * The outcome of every proposal, grouped by topic. It is empty if the top-level `errorCode` is
    * not 0.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode AlterPartitionResponse.topics}.
    */
   topics: readonly AlterPartitionResponseTopicDataInit[];

@@ -139,6 +139,7 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit {
    * The topic whose replicas are moved. A name that is too long for the temporary directory of the
    * copy fails with INVALID_TOPIC_EXCEPTION (17).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.name}.
    */
   name: string;
@@ -146,6 +147,7 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit {
    * The numbers of the partitions whose replicas on this broker are moved. Naming the directory
    * that a replica is already in cancels any move of it that is in progress.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDirTopic.partitions}.
    */
   partitions: readonly number[];
@@ -184,12 +186,14 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDirInit {
    * The absolute path of the destination. It must be one of the broker's `log.dirs`, or the move
    * fails with LOG_DIR_NOT_FOUND (57).
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.path}.
    */
   path: string;
   /**
    * The replicas to move into this directory, grouped by topic.
    *
+   * Type []AlterReplicaLogDirTopic, versions 0+.
    * See {@linkcode AlterReplicaLogDirsRequestAlterReplicaLogDir.topics}.
    */
   topics: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopicInit[];
@@ -230,6 +234,7 @@ export interface AlterReplicaLogDirsRequestInit {
   /**
    * The destination directories, each with the replicas to move into it.
    *
+   * Type []AlterReplicaLogDir, versions 0+.
    * See {@linkcode AlterReplicaLogDirsRequest.dirs}.
    */
   dirs: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirInit[];
@@ -449,6 +454,7 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultIni
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.partitionIndex}.
    */
   partitionIndex: number;
@@ -457,6 +463,7 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultIni
    * the broker has no such replica, KAFKA_STORAGE_ERROR (56) for an offline directory, and
    * INVALID_REPLICA_ASSIGNMENT (39) for a cordoned one.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -495,12 +502,14 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.topicName}.
    */
   topicName: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []AlterReplicaLogDirPartitionResult, versions 0+.
    * See {@linkcode AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult.partitions}.
    */
   partitions: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultInit[];
@@ -553,12 +562,14 @@ export interface AlterReplicaLogDirsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterReplicaLogDirsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
   /**
    * The outcome for every requested replica, grouped by topic and not by directory.
    *
+   * Type []AlterReplicaLogDirTopicResult, versions 0+.
    * See {@linkcode AlterReplicaLogDirsResponse.results}.
    */
   results: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultInit[];

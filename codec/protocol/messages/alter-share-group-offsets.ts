@@ -140,6 +140,7 @@ export interface AlterShareGroupOffsetsRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsRequestPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -147,6 +148,7 @@ export interface AlterShareGroupOffsetsRequestPartitionInit {
    * The first offset to deliver to the group. All records from there on become available, even
    * those that were acknowledged before.
    *
+   * Type int64, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsRequestPartition.startOffset}.
    */
   startOffset: bigint;
@@ -186,6 +188,7 @@ export interface AlterShareGroupOffsetsRequestTopicInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AlterShareGroupOffsetsRequestTopic.topicName}.
    */
   topicName: string;
@@ -193,6 +196,7 @@ export interface AlterShareGroupOffsetsRequestTopicInit {
    * The partitions to reset, whose acknowledgements and delivery counts are discarded. Partitions
    * that are not listed keep their state.
    *
+   * Type []AlterShareGroupOffsetsRequestPartition, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsRequestTopic.partitions}.
    */
   partitions: readonly AlterShareGroupOffsetsRequestPartitionInit[];
@@ -242,6 +246,7 @@ export interface AlterShareGroupOffsetsRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode AlterShareGroupOffsetsRequest.groupId}.
    */
   groupId: string;
@@ -249,6 +254,7 @@ export interface AlterShareGroupOffsetsRequestInit {
    * The new start offsets, grouped by topic. The group does not need to have consumed these topics
    * before.
    *
+   * Type []AlterShareGroupOffsetsRequestTopic, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsRequest.topics}.
    */
   topics: readonly AlterShareGroupOffsetsRequestTopicInit[];
@@ -451,6 +457,7 @@ export interface AlterShareGroupOffsetsResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -458,6 +465,7 @@ export interface AlterShareGroupOffsetsResponsePartitionInit {
    * 0 if the start offset was set. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), and
    * TOPIC_AUTHORIZATION_FAILED (29) if the client may not read the topic.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
@@ -465,6 +473,7 @@ export interface AlterShareGroupOffsetsResponsePartitionInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode AlterShareGroupOffsetsResponsePartition.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -512,6 +521,7 @@ export interface AlterShareGroupOffsetsResponseTopicInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode AlterShareGroupOffsetsResponseTopic.topicName}.
    */
   topicName: string;
@@ -519,12 +529,14 @@ export interface AlterShareGroupOffsetsResponseTopicInit {
    * The UUID that the topic keeps until it is deleted (KIP-516), or the zero UUID if the topic does
    * not exist.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponseTopic.topicId}.
    */
   topicId: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []AlterShareGroupOffsetsResponsePartition, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponseTopic.partitions}.
    */
   partitions: readonly AlterShareGroupOffsetsResponsePartitionInit[];
@@ -597,6 +609,7 @@ export interface AlterShareGroupOffsetsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -605,6 +618,7 @@ export interface AlterShareGroupOffsetsResponseInit {
    * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68), and GROUP_ID_NOT_FOUND (69) if the ID
    * belongs to another type of group.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -612,6 +626,7 @@ export interface AlterShareGroupOffsetsResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode AlterShareGroupOffsetsResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -619,6 +634,7 @@ export interface AlterShareGroupOffsetsResponseInit {
    * The outcome for each requested topic, including those that failed. Check the top-level
    * `errorCode` first.
    *
+   * Type []AlterShareGroupOffsetsResponseTopic, versions 0+.
    * See {@linkcode AlterShareGroupOffsetsResponse.responses}.
    */
   responses: readonly AlterShareGroupOffsetsResponseTopicInit[];

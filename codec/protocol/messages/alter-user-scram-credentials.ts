@@ -145,6 +145,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialDeletionInit {
    * The SCRAM user name, without a `User:` prefix. An empty name fails with UNACCEPTABLE_CREDENTIAL
    * (93).
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.name}.
    */
   name: string;
@@ -152,6 +153,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialDeletionInit {
    * Which credential to remove: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. The user's credential
    * for the other mechanism is kept.
    *
+   * Type int8, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialDeletion.mechanism}.
    */
   mechanism: number;
@@ -219,6 +221,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
    * The name with which the user will authenticate, without a `User:` prefix. An empty name fails
    * with UNACCEPTABLE_CREDENTIAL (93).
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.name}.
    */
   name: string;
@@ -226,6 +229,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
    * 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. Any other value fails with
    * UNSUPPORTED_SASL_MECHANISM (33).
    *
+   * Type int8, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.mechanism}.
    */
   mechanism: number;
@@ -233,6 +237,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
    * The number of PBKDF2 rounds that produced `saltedPassword`. A value outside 4096 to 16384 fails
    * with UNACCEPTABLE_CREDENTIAL (93).
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.iterations}.
    */
   iterations: number;
@@ -240,6 +245,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
    * The random bytes that the client chose to compute `saltedPassword`. The broker sends them to
    * the user in each SCRAM exchange.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.salt}.
    */
   salt: Uint8Array;
@@ -248,6 +254,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionInit {
    * HMAC. The controller stores only keys derived from it. It is enough to authenticate, so send it
    * over TLS.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode AlterUserScramCredentialsRequestScramCredentialUpsertion.saltedPassword}.
    */
   saltedPassword: Uint8Array;
@@ -300,12 +307,14 @@ export interface AlterUserScramCredentialsRequestInit {
    * The credentials to remove, each identified by user and mechanism. One that does not exist fails
    * with RESOURCE_NOT_FOUND (91).
    *
+   * Type []ScramCredentialDeletion, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequest.deletions}. Default: empty.
    */
   deletions?: readonly AlterUserScramCredentialsRequestScramCredentialDeletionInit[] | undefined;
   /**
    * The credentials to store. Each replaces any that the user already has for the same mechanism.
    *
+   * Type []ScramCredentialUpsertion, versions 0+.
    * See {@linkcode AlterUserScramCredentialsRequest.upsertions}. Default: empty.
    */
   upsertions?: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionInit[] | undefined;
@@ -527,6 +536,7 @@ export interface AlterUserScramCredentialsResponseResultInit {
   /**
    * The user name from the request, by which the client matches this result.
    *
+   * Type string, versions 0+.
    * See {@linkcode AlterUserScramCredentialsResponseResult.user}.
    */
   user: string;
@@ -534,6 +544,7 @@ export interface AlterUserScramCredentialsResponseResultInit {
    * 0 on success. Errors include UNACCEPTABLE_CREDENTIAL (93), DUPLICATE_RESOURCE (92),
    * RESOURCE_NOT_FOUND (91), UNSUPPORTED_SASL_MECHANISM (33) and CLUSTER_AUTHORIZATION_FAILED (31).
    *
+   * Type int16, versions 0+.
    * See {@linkcode AlterUserScramCredentialsResponseResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -541,6 +552,7 @@ export interface AlterUserScramCredentialsResponseResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode AlterUserScramCredentialsResponseResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -593,12 +605,14 @@ export interface AlterUserScramCredentialsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AlterUserScramCredentialsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
   /**
    * One entry for each distinct user in `deletions` and `upsertions`, in no particular order.
    *
+   * Type []AlterUserScramCredentialsResult, versions 0+.
    * See {@linkcode AlterUserScramCredentialsResponse.results}.
    */
   results: readonly AlterUserScramCredentialsResponseResultInit[];

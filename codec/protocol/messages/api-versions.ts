@@ -166,6 +166,7 @@ export interface ApiVersionsRequestInit {
    * digit, and can also contain dots and hyphens. Anything else, including an empty string, fails
    * with INVALID_REQUEST (42).
    *
+   * Type string, versions 3+, ignorable.
    * See {@linkcode ApiVersionsRequest.clientSoftwareName}.
    */
   clientSoftwareName?: string | undefined;
@@ -173,6 +174,7 @@ export interface ApiVersionsRequestInit {
    * Identifies the release of the client library in the broker's metrics. It must have the same
    * form as `clientSoftwareName`, so it cannot be empty.
    *
+   * Type string, versions 3+, ignorable.
    * See {@linkcode ApiVersionsRequest.clientSoftwareVersion}.
    */
   clientSoftwareVersion?: string | undefined;
@@ -181,6 +183,7 @@ export interface ApiVersionsRequestInit {
    * cluster returns REBOOTSTRAP_REQUIRED (129). Setting only one of this and `nodeId` fails with
    * INVALID_REQUEST (42).
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode ApiVersionsRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
@@ -188,6 +191,7 @@ export interface ApiVersionsRequestInit {
    * The node that the client expects to reach, or -1 to skip the check. Any other node returns
    * REBOOTSTRAP_REQUIRED (129). It must be -1 exactly if `clusterId` is null.
    *
+   * Type int32, versions 5+, default -1, ignorable.
    * See {@linkcode ApiVersionsRequest.nodeId}.
    */
   nodeId?: number | undefined;
@@ -333,6 +337,7 @@ export interface ApiVersionsResponseApiVersionInit {
   /**
    * The number that identifies the API, such as 3 for Metadata.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ApiVersionsResponseApiVersion.apiKey}.
    */
   apiKey: number;
@@ -340,6 +345,7 @@ export interface ApiVersionsResponseApiVersionInit {
    * The oldest version of this API that the node accepts. For Produce, Kafka 4 reports 0 although
    * it requires at least 3.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ApiVersionsResponseApiVersion.minVersion}.
    */
   minVersion: number;
@@ -347,6 +353,7 @@ export interface ApiVersionsResponseApiVersionInit {
    * The newest version of this API that the node accepts. By default, unstable versions are not
    * reported.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ApiVersionsResponseApiVersion.maxVersion}.
    */
   maxVersion: number;
@@ -393,6 +400,7 @@ export interface ApiVersionsResponseSupportedFeatureKeyInit {
   /**
    * Identifies the feature, for example `metadata.version`.
    *
+   * Type string, versions 3+.
    * See {@linkcode ApiVersionsResponseSupportedFeatureKey.name}.
    */
   name: string;
@@ -400,6 +408,7 @@ export interface ApiVersionsResponseSupportedFeatureKeyInit {
    * The lowest level of the feature that this node can run. 0 means that it can also run with the
    * feature disabled.
    *
+   * Type int16, versions 3+.
    * See {@linkcode ApiVersionsResponseSupportedFeatureKey.minVersion}.
    */
   minVersion: number;
@@ -407,6 +416,7 @@ export interface ApiVersionsResponseSupportedFeatureKeyInit {
    * The highest level of the feature that this node can run, inclusive. UpdateFeatures cannot
    * finalize a higher level while the node is registered.
    *
+   * Type int16, versions 3+.
    * See {@linkcode ApiVersionsResponseSupportedFeatureKey.maxVersion}.
    */
   maxVersion: number;
@@ -451,18 +461,21 @@ export interface ApiVersionsResponseFinalizedFeatureKeyInit {
   /**
    * Identifies the feature, for example `metadata.version`.
    *
+   * Type string, versions 3+.
    * See {@linkcode ApiVersionsResponseFinalizedFeatureKey.name}.
    */
   name: string;
   /**
    * The upper end of the range of levels in effect. KRaft nodes send the same level for both ends.
    *
+   * Type int16, versions 3+.
    * See {@linkcode ApiVersionsResponseFinalizedFeatureKey.maxVersionLevel}.
    */
   maxVersionLevel: number;
   /**
    * The lower end of the range of levels in effect. KRaft nodes send the same level for both ends.
    *
+   * Type int16, versions 3+.
    * See {@linkcode ApiVersionsResponseFinalizedFeatureKey.minVersionLevel}.
    */
   minVersionLevel: number;
@@ -563,6 +576,7 @@ export interface ApiVersionsResponseInit {
    * 0, INVALID_REQUEST (42) for an invalid software name, and REBOOTSTRAP_REQUIRED (129) if the
    * client reached the wrong node.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ApiVersionsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -570,6 +584,7 @@ export interface ApiVersionsResponseInit {
    * One entry for each API that this listener serves. With UNSUPPORTED_VERSION (35), at most the
    * entry for ApiVersions is present.
    *
+   * Type []ApiVersion, versions 0+.
    * See {@linkcode ApiVersionsResponse.apiKeys}.
    */
   apiKeys: readonly ApiVersionsResponseApiVersionInit[];
@@ -578,6 +593,7 @@ export interface ApiVersionsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode ApiVersionsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -585,6 +601,7 @@ export interface ApiVersionsResponseInit {
    * The range of levels that this node can run for each feature. Before version 4, features whose
    * minimum level is 0 are omitted.
    *
+   * Type []SupportedFeatureKey, versions 3+, tag 0 in 3+, ignorable.
    * See {@linkcode ApiVersionsResponse.supportedFeatures}.
    */
   supportedFeatures?: readonly ApiVersionsResponseSupportedFeatureKeyInit[] | undefined;
@@ -592,12 +609,14 @@ export interface ApiVersionsResponseInit {
    * Increases over time, so that a client can recognize outdated `finalizedFeatures`. It is -1 if
    * the node does not know them.
    *
+   * Type int64, versions 3+, tag 1 in 3+, default -1, ignorable.
    * See {@linkcode ApiVersionsResponse.finalizedFeaturesEpoch}.
    */
   finalizedFeaturesEpoch?: bigint | undefined;
   /**
    * The feature levels in effect across the cluster. Ignore them if `finalizedFeaturesEpoch` is -1.
    *
+   * Type []FinalizedFeatureKey, versions 3+, tag 2 in 3+, ignorable.
    * See {@linkcode ApiVersionsResponse.finalizedFeatures}.
    */
   finalizedFeatures?: readonly ApiVersionsResponseFinalizedFeatureKeyInit[] | undefined;
@@ -605,6 +624,7 @@ export interface ApiVersionsResponseInit {
    * Whether this controller is configured to migrate a cluster from ZooKeeper (KIP-866). Kafka 4
    * always returns false.
    *
+   * Type bool, versions 3+, tag 3 in 3+, default false, ignorable.
    * See {@linkcode ApiVersionsResponse.zkMigrationReady}.
    */
   zkMigrationReady?: boolean | undefined;

@@ -129,6 +129,7 @@ export interface AssignReplicasToDirsRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AssignReplicasToDirsRequestPartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -168,6 +169,7 @@ export interface AssignReplicasToDirsRequestTopicDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AssignReplicasToDirsRequestTopicData.topicId}.
    */
   topicId: string;
@@ -175,6 +177,7 @@ export interface AssignReplicasToDirsRequestTopicDataInit {
    * The partitions of this topic whose replica on the broker is in this directory, or is being
    * moved to it.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode AssignReplicasToDirsRequestTopicData.partitions}.
    */
   partitions: readonly AssignReplicasToDirsRequestPartitionDataInit[];
@@ -213,12 +216,14 @@ export interface AssignReplicasToDirsRequestDirectoryDataInit {
    * The `directory.id` in the log directory's `meta.properties` file. If it is not one of the
    * broker's online directories, the controller treats the replicas as offline.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AssignReplicasToDirsRequestDirectoryData.id}.
    */
   id: string;
   /**
    * The topics that have replicas to assign to this directory.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode AssignReplicasToDirsRequestDirectoryData.topics}.
    */
   topics: readonly AssignReplicasToDirsRequestTopicDataInit[];
@@ -279,6 +284,7 @@ export interface AssignReplicasToDirsRequestInit {
   /**
    * The `node.id` config of the broker that hosts the replicas.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode AssignReplicasToDirsRequest.brokerId}.
    */
   brokerId: number;
@@ -286,6 +292,7 @@ export interface AssignReplicasToDirsRequestInit {
    * The epoch that BrokerRegistration returned to the broker. If it is not that of the current
    * registration, the request fails with STALE_BROKER_EPOCH (77).
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode AssignReplicasToDirsRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -293,6 +300,7 @@ export interface AssignReplicasToDirsRequestInit {
    * The placements to record, grouped by log directory. Replicas that are not listed keep their
    * directory. A Kafka broker sends at most 2,250 partitions in one request.
    *
+   * Type []DirectoryData, versions 0+.
    * See {@linkcode AssignReplicasToDirsRequest.directories}.
    */
   directories: readonly AssignReplicasToDirsRequestDirectoryDataInit[];
@@ -535,6 +543,7 @@ export interface AssignReplicasToDirsResponsePartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -542,6 +551,7 @@ export interface AssignReplicasToDirsResponsePartitionDataInit {
    * 0 if the placement was recorded. Errors are UNKNOWN_TOPIC_ID (100), UNKNOWN_TOPIC_OR_PARTITION
    * (3), and NOT_LEADER_OR_FOLLOWER (6) if the broker is not a replica of the partition.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -580,12 +590,14 @@ export interface AssignReplicasToDirsResponseTopicDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponseTopicData.topicId}.
    */
   topicId: string;
   /**
    * The outcome for each partition that the request listed under this directory and topic.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponseTopicData.partitions}.
    */
   partitions: readonly AssignReplicasToDirsResponsePartitionDataInit[];
@@ -623,6 +635,7 @@ export interface AssignReplicasToDirsResponseDirectoryDataInit {
   /**
    * The UUID of the log directory, repeated from the request.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponseDirectoryData.id}.
    */
   id: string;
@@ -630,6 +643,7 @@ export interface AssignReplicasToDirsResponseDirectoryDataInit {
    * One entry for each topic that the request listed under this directory, including unknown
    * topics.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponseDirectoryData.topics}.
    */
   topics: readonly AssignReplicasToDirsResponseTopicDataInit[];
@@ -691,6 +705,7 @@ export interface AssignReplicasToDirsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -699,6 +714,7 @@ export interface AssignReplicasToDirsResponseInit {
    * STALE_BROKER_EPOCH (77), and UNSUPPORTED_VERSION (35) if `metadata.version` is too old for
    * directory assignments.
    *
+   * Type int16, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -706,6 +722,7 @@ export interface AssignReplicasToDirsResponseInit {
    * One entry for each directory in the request, in the same order. It is empty if the whole
    * request failed.
    *
+   * Type []DirectoryData, versions 0+.
    * See {@linkcode AssignReplicasToDirsResponse.directories}.
    */
   directories: readonly AssignReplicasToDirsResponseDirectoryDataInit[];

@@ -162,6 +162,7 @@ export interface BeginQuorumEpochRequestPartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode BeginQuorumEpochRequestPartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -170,12 +171,14 @@ export interface BeginQuorumEpochRequestPartitionDataInit {
    * if it is not known. A mismatch, as after a disk was replaced, fails with INVALID_VOTER_KEY
    * (125).
    *
+   * Type uuid, versions 1+, ignorable.
    * See {@linkcode BeginQuorumEpochRequestPartitionData.voterDirectoryId}.
    */
   voterDirectoryId?: string | undefined;
   /**
    * The `node.id` of the sender, which won the election and is the node to fetch from.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode BeginQuorumEpochRequestPartitionData.leaderId}.
    */
   leaderId: number;
@@ -183,6 +186,7 @@ export interface BeginQuorumEpochRequestPartitionDataInit {
    * The epoch in which the sender was elected. A receiver with a higher epoch returns
    * FENCED_LEADER_EPOCH (74).
    *
+   * Type int32, versions 0+.
    * See {@linkcode BeginQuorumEpochRequestPartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -219,12 +223,14 @@ export interface BeginQuorumEpochRequestTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode BeginQuorumEpochRequestTopicData.topicName}.
    */
   topicName: string;
   /**
    * Must have exactly one entry, because the metadata log has only one partition.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode BeginQuorumEpochRequestTopicData.partitions}.
    */
   partitions: readonly BeginQuorumEpochRequestPartitionDataInit[];
@@ -269,18 +275,21 @@ export interface BeginQuorumEpochRequestLeaderEndpointInit {
   /**
    * The name of the listener, from the leader's `controller.listener.names` config.
    *
+   * Type string, versions 1+.
    * See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.name}.
    */
   name: string;
   /**
    * The host name or IP address at which other nodes reach this listener of the leader.
    *
+   * Type string, versions 1+.
    * See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port at which other nodes reach this listener of the leader.
    *
+   * Type uint16, versions 1+.
    * See {@linkcode BeginQuorumEpochRequestLeaderEndpoint.port}.
    */
   port: number;
@@ -349,6 +358,7 @@ export interface BeginQuorumEpochRequestInit {
    * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode BeginQuorumEpochRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
@@ -356,12 +366,14 @@ export interface BeginQuorumEpochRequestInit {
    * The node ID that the sender expects the receiver to have, or -1 to skip the check. Any other
    * node returns INVALID_VOTER_KEY (125).
    *
+   * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    * See {@linkcode BeginQuorumEpochRequest.voterId}.
    */
   voterId?: number | undefined;
   /**
    * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode BeginQuorumEpochRequest.topics}.
    */
   topics: readonly BeginQuorumEpochRequestTopicDataInit[];
@@ -369,6 +381,7 @@ export interface BeginQuorumEpochRequestInit {
    * The sender's addresses, one for each controller listener, at which the receiver can fetch from
    * it (KIP-853). If it is empty, the receiver looks them up in its voter set.
    *
+   * Type []LeaderEndpoint, versions 1+, ignorable.
    * See {@linkcode BeginQuorumEpochRequest.leaderEndpoints}.
    */
   leaderEndpoints?: readonly BeginQuorumEpochRequestLeaderEndpointInit[] | undefined;
@@ -685,6 +698,7 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode BeginQuorumEpochResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -692,6 +706,7 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
    * 0 if the voter accepted the leader. Errors include FENCED_LEADER_EPOCH (74) if it is in a newer
    * epoch, and INVALID_VOTER_KEY (125) if it is not the voter that the request named.
    *
+   * Type int16, versions 0+.
    * See {@linkcode BeginQuorumEpochResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -699,6 +714,7 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode BeginQuorumEpochResponsePartitionData.leaderId}.
    */
   leaderId: number;
@@ -706,6 +722,7 @@ export interface BeginQuorumEpochResponsePartitionDataInit {
    * The responding node's current epoch. If it is higher than the epoch in the request, the sender
    * moves to it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode BeginQuorumEpochResponsePartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -742,12 +759,14 @@ export interface BeginQuorumEpochResponseTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode BeginQuorumEpochResponseTopicData.topicName}.
    */
   topicName: string;
   /**
    * A single entry, with the result for the only partition of the metadata log.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode BeginQuorumEpochResponseTopicData.partitions}.
    */
   partitions: readonly BeginQuorumEpochResponsePartitionDataInit[];
@@ -794,6 +813,7 @@ export interface BeginQuorumEpochResponseNodeEndpointInit {
   /**
    * The node that this address belongs to, which is the one in `leaderId`.
    *
+   * Type int32, versions 1+, entity type brokerId.
    * See {@linkcode BeginQuorumEpochResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
@@ -801,6 +821,7 @@ export interface BeginQuorumEpochResponseNodeEndpointInit {
    * The leader's host name or IP address, for the listener with the same name as the one that
    * received the request.
    *
+   * Type string, versions 1+.
    * See {@linkcode BeginQuorumEpochResponseNodeEndpoint.host}.
    */
   host: string;
@@ -808,6 +829,7 @@ export interface BeginQuorumEpochResponseNodeEndpointInit {
    * The leader's TCP port, for the listener with the same name as the one that received the
    * request.
    *
+   * Type uint16, versions 1+.
    * See {@linkcode BeginQuorumEpochResponseNodeEndpoint.port}.
    */
   port: number;
@@ -867,12 +889,14 @@ export interface BeginQuorumEpochResponseInit {
    * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
    * the metadata partition.
    *
+   * Type int16, versions 0+.
    * See {@linkcode BeginQuorumEpochResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode BeginQuorumEpochResponse.topics}.
    */
   topics: readonly BeginQuorumEpochResponseTopicDataInit[];
@@ -880,6 +904,7 @@ export interface BeginQuorumEpochResponseInit {
    * The address of the leader that `leaderId` names, so that the sender can fetch from it
    * (KIP-853). It is empty if the leader or its address is not known.
    *
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    * See {@linkcode BeginQuorumEpochResponse.nodeEndpoints}.
    */
   nodeEndpoints?: readonly BeginQuorumEpochResponseNodeEndpointInit[] | undefined;

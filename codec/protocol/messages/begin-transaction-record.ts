@@ -125,6 +125,7 @@ export interface BeginTransactionRecordInit {
   /**
    * A label for people who read the log, such as `Bootstrap records`, or null. It has no effect.
    *
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    * See {@linkcode BeginTransactionRecord.name}.
    */
   name?: string | null | undefined;

@@ -200,6 +200,7 @@ export interface BrokerHeartbeatRequestInit {
    * The `node.id` under which the sender registered. If there is no such registration, the request
    * fails with STALE_BROKER_EPOCH (77).
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode BrokerHeartbeatRequest.brokerId}.
    */
   brokerId: number;
@@ -207,6 +208,7 @@ export interface BrokerHeartbeatRequestInit {
    * The epoch that the sender received when it registered. If it is not that of the current
    * registration, the request fails with STALE_BROKER_EPOCH (77).
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode BrokerHeartbeatRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -214,6 +216,7 @@ export interface BrokerHeartbeatRequestInit {
    * The offset of the last metadata record that the broker has applied. The controller does not
    * unfence the broker until this reaches the record of its registration.
    *
+   * Type int64, versions 0+.
    * See {@linkcode BrokerHeartbeatRequest.currentMetadataOffset}.
    */
   currentMetadataOffset: bigint;
@@ -221,6 +224,7 @@ export interface BrokerHeartbeatRequestInit {
    * Whether the broker wants to be kept out of service, as it does until it has finished starting.
    * False requests that it be unfenced.
    *
+   * Type bool, versions 0+.
    * See {@linkcode BrokerHeartbeatRequest.wantFence}.
    */
   wantFence: boolean;
@@ -228,6 +232,7 @@ export interface BrokerHeartbeatRequestInit {
    * Set to true to begin a controlled shutdown, in which the controller moves leaderships away. The
    * broker keeps sending it until `shouldShutDown` is true.
    *
+   * Type bool, versions 0+.
    * See {@linkcode BrokerHeartbeatRequest.wantShutDown}.
    */
   wantShutDown: boolean;
@@ -235,6 +240,7 @@ export interface BrokerHeartbeatRequestInit {
    * The IDs of the broker's log directories that have failed (KIP-858). The controller removes the
    * replicas in them from leadership and from the in-sync replicas.
    *
+   * Type []uuid, versions 1+, tag 0 in 1+.
    * See {@linkcode BrokerHeartbeatRequest.offlineLogDirs}.
    */
   offlineLogDirs?: readonly string[] | undefined;
@@ -243,6 +249,7 @@ export interface BrokerHeartbeatRequestInit {
    * which a broker sends until it has caught up with the metadata, leaves the controller's list
    * unchanged.
    *
+   * Type []uuid, versions 2+, nullable in 2+, tag 1 in 2+, default null.
    * See {@linkcode BrokerHeartbeatRequest.cordonedLogDirs}.
    */
   cordonedLogDirs?: readonly string[] | null | undefined;
@@ -482,6 +489,7 @@ export interface BrokerHeartbeatResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode BrokerHeartbeatResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -489,6 +497,7 @@ export interface BrokerHeartbeatResponseInit {
    * 0 if the heartbeat was accepted. Errors include NOT_CONTROLLER (41), STALE_BROKER_EPOCH (77)
    * and CLUSTER_AUTHORIZATION_FAILED (31).
    *
+   * Type int16, versions 0+.
    * See {@linkcode BrokerHeartbeatResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -496,6 +505,7 @@ export interface BrokerHeartbeatResponseInit {
    * Whether `currentMetadataOffset` has reached the record of the broker's registration. A starting
    * broker waits for this before it recovers its logs.
    *
+   * Type bool, versions 0+, default false.
    * See {@linkcode BrokerHeartbeatResponse.isCaughtUp}.
    */
   isCaughtUp?: boolean | undefined;
@@ -503,6 +513,7 @@ export interface BrokerHeartbeatResponseInit {
    * Whether the broker is out of service. A fenced broker cannot lead partitions or join the
    * in-sync replicas, and Metadata does not list it.
    *
+   * Type bool, versions 0+, default true.
    * See {@linkcode BrokerHeartbeatResponse.isFenced}.
    */
   isFenced?: boolean | undefined;
@@ -510,6 +521,7 @@ export interface BrokerHeartbeatResponseInit {
    * Whether the controlled shutdown that the broker requested is complete, so that it leads no
    * partitions and can stop.
    *
+   * Type bool, versions 0+.
    * See {@linkcode BrokerHeartbeatResponse.shouldShutDown}.
    */
   shouldShutDown: boolean;

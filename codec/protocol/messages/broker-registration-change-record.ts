@@ -189,6 +189,7 @@ export interface BrokerRegistrationChangeRecordInit {
   /**
    * The node ID of the broker whose registration changes. The broker must already be registered.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode BrokerRegistrationChangeRecord.brokerId}.
    */
   brokerId: number;
@@ -196,6 +197,7 @@ export interface BrokerRegistrationChangeRecordInit {
    * The epoch of the registration that this record applies to. It must match the broker's current
    * RegisterBrokerRecord.
    *
+   * Type int64, versions 0+.
    * See {@linkcode BrokerRegistrationChangeRecord.brokerEpoch}.
    */
   brokerEpoch: bigint;
@@ -203,6 +205,7 @@ export interface BrokerRegistrationChangeRecordInit {
    * 1 fences the broker, -1 unfences it, and 0 leaves it as it is. A fenced broker cannot lead
    * partitions or join an ISR.
    *
+   * Type int8, versions 0+, tag 0 in 0+.
    * See {@linkcode BrokerRegistrationChangeRecord.fenced}.
    */
   fenced?: number | undefined;
@@ -210,6 +213,7 @@ export interface BrokerRegistrationChangeRecordInit {
    * 1 marks the broker as shutting down, so that it cannot be elected or join an ISR (KIP-841), and
    * 0 changes nothing. Only a new registration clears the mark.
    *
+   * Type int8, versions 1+, tag 1 in 1+.
    * See {@linkcode BrokerRegistrationChangeRecord.inControlledShutdown}.
    */
   inControlledShutdown?: number | undefined;
@@ -217,6 +221,7 @@ export interface BrokerRegistrationChangeRecordInit {
    * The IDs of the broker's log directories that are still online, which replace the previous list
    * (KIP-858). An empty list changes nothing.
    *
+   * Type []uuid, versions 2+, tag 2 in 2+.
    * See {@linkcode BrokerRegistrationChangeRecord.logDirs}.
    */
   logDirs?: readonly string[] | undefined;
@@ -224,6 +229,7 @@ export interface BrokerRegistrationChangeRecordInit {
    * The IDs of all the broker's log directories that accept no new replicas (KIP-1066). Null
    * changes nothing, and an empty list uncordons them all.
    *
+   * Type []uuid, versions 3+, nullable in 3+, tag 3 in 3+, default null.
    * See {@linkcode BrokerRegistrationChangeRecord.cordonedLogDirs}.
    */
   cordonedLogDirs?: readonly string[] | null | undefined;

@@ -178,6 +178,7 @@ export interface BrokerRegistrationRequestListenerInit {
    * The listener's name in the broker configuration. It is often the same as its security protocol,
    * such as `PLAINTEXT`.
    *
+   * Type string, versions 0+.
    * See {@linkcode BrokerRegistrationRequestListener.name}.
    */
   name: string;
@@ -185,6 +186,7 @@ export interface BrokerRegistrationRequestListenerInit {
    * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
    * clients of this listener.
    *
+   * Type string, versions 0+.
    * See {@linkcode BrokerRegistrationRequestListener.host}.
    */
   host: string;
@@ -192,6 +194,7 @@ export interface BrokerRegistrationRequestListenerInit {
    * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
    * binds to.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode BrokerRegistrationRequestListener.port}.
    */
   port: number;
@@ -199,6 +202,7 @@ export interface BrokerRegistrationRequestListenerInit {
    * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
    * or 3 for SASL_SSL.
    *
+   * Type int16, versions 0+.
    * See {@linkcode BrokerRegistrationRequestListener.securityProtocol}.
    */
   securityProtocol: number;
@@ -245,6 +249,7 @@ export interface BrokerRegistrationRequestFeatureInit {
   /**
    * Identifies the feature, for example `metadata.version`.
    *
+   * Type string, versions 0+.
    * See {@linkcode BrokerRegistrationRequestFeature.name}.
    */
   name: string;
@@ -252,6 +257,7 @@ export interface BrokerRegistrationRequestFeatureInit {
    * The lowest level of the feature that the broker can run. Kafka accepts 0 only from version 4 of
    * the request.
    *
+   * Type int16, versions 0+.
    * See {@linkcode BrokerRegistrationRequestFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
@@ -259,6 +265,7 @@ export interface BrokerRegistrationRequestFeatureInit {
    * The highest level of the feature that the broker can run, inclusive. While the broker is
    * registered, UpdateFeatures cannot finalize a higher level.
    *
+   * Type int16, versions 0+.
    * See {@linkcode BrokerRegistrationRequestFeature.maxSupportedVersion}.
    */
   maxSupportedVersion: number;
@@ -386,6 +393,7 @@ export interface BrokerRegistrationRequestInit {
    * The node ID to register under. If a live broker already uses it, the controller returns
    * DUPLICATE_BROKER_REGISTRATION (101).
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode BrokerRegistrationRequest.brokerId}.
    */
   brokerId: number;
@@ -393,6 +401,7 @@ export interface BrokerRegistrationRequestInit {
    * The cluster that the broker wants to join. A controller of another cluster returns
    * INCONSISTENT_CLUSTER_ID (104).
    *
+   * Type string, versions 0+.
    * See {@linkcode BrokerRegistrationRequest.clusterId}.
    */
   clusterId: string;
@@ -400,12 +409,14 @@ export interface BrokerRegistrationRequestInit {
    * A random UUID that the broker generates each time it starts. It distinguishes two processes
    * with the same node ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode BrokerRegistrationRequest.incarnationId}.
    */
   incarnationId: string;
   /**
    * The addresses that the broker advertises, one for each listener.
    *
+   * Type []Listener, versions 0+.
    * See {@linkcode BrokerRegistrationRequest.listeners}.
    */
   listeners: readonly BrokerRegistrationRequestListenerInit[];
@@ -413,12 +424,14 @@ export interface BrokerRegistrationRequestInit {
    * The range of levels that the broker can run for each feature. If a finalized level is outside
    * its range, the controller returns UNSUPPORTED_VERSION (35).
    *
+   * Type []Feature, versions 0+.
    * See {@linkcode BrokerRegistrationRequest.features}.
    */
   features: readonly BrokerRegistrationRequestFeatureInit[];
   /**
    * The broker's `broker.rack` setting, or null if it is not set.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode BrokerRegistrationRequest.rack}.
    */
   rack: string | null;
@@ -426,6 +439,7 @@ export interface BrokerRegistrationRequestInit {
    * Whether the broker still runs in ZooKeeper mode and is registering as part of a migration to
    * KRaft. Kafka 4 rejects true with BROKER_ID_NOT_REGISTERED (102).
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode BrokerRegistrationRequest.isMigratingZkBroker}.
    */
   isMigratingZkBroker?: boolean | undefined;
@@ -433,6 +447,7 @@ export interface BrokerRegistrationRequestInit {
    * The IDs of the broker's usable log directories. Kafka 4.4 rejects an empty list with
    * INVALID_REGISTRATION (119).
    *
+   * Type []uuid, versions 2+, ignorable.
    * See {@linkcode BrokerRegistrationRequest.logDirs}.
    */
   logDirs?: readonly string[] | undefined;
@@ -440,6 +455,7 @@ export interface BrokerRegistrationRequestInit {
    * The broker's epoch in its previous run, if that ended with a clean shutdown. It is -1 after a
    * crash and on the first start.
    *
+   * Type int64, versions 3+, default -1, ignorable.
    * See {@linkcode BrokerRegistrationRequest.previousBrokerEpoch}.
    */
   previousBrokerEpoch?: bigint | undefined;
@@ -447,6 +463,7 @@ export interface BrokerRegistrationRequestInit {
    * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
    * such as the canaries of a rollout (KIP-1095).
    *
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    * See {@linkcode BrokerRegistrationRequest.pod}.
    *
    * @experimental
@@ -749,6 +766,7 @@ export interface BrokerRegistrationResponseInit {
    * The delay that a quota imposes, in milliseconds, or 0 for none. The broker must wait this long
    * before its next request.
    *
+   * Type int32, versions 0+.
    * See {@linkcode BrokerRegistrationResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -756,6 +774,7 @@ export interface BrokerRegistrationResponseInit {
    * 0 if the broker was registered. Errors include NOT_CONTROLLER (41),
    * DUPLICATE_BROKER_REGISTRATION (101) and INCONSISTENT_CLUSTER_ID (104).
    *
+   * Type int16, versions 0+.
    * See {@linkcode BrokerRegistrationResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -763,6 +782,7 @@ export interface BrokerRegistrationResponseInit {
    * The epoch of the new registration, or -1 on an error. In KRaft, it is the offset of the
    * registration's record in the metadata log.
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode BrokerRegistrationResponse.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;

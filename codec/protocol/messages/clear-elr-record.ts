@@ -109,6 +109,7 @@ export interface ClearElrRecordInit {
    * The topic whose eligible leader replicas are cleared. An empty string clears those of all
    * topics, which happens when the cluster-wide `min.insync.replicas` changes.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ClearElrRecord.topicName}.
    */
   topicName: string;

@@ -110,6 +110,7 @@ export interface ClientQuotaRecordEntityDataInit {
   /**
    * What `entityName` identifies: `user`, `client-id` or `ip`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ClientQuotaRecordEntityData.entityType}.
    */
   entityType: string;
@@ -117,6 +118,7 @@ export interface ClientQuotaRecordEntityDataInit {
    * The user name, client ID or IP address, or null for the default that applies to entities of
    * this type without their own quota.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ClientQuotaRecordEntityData.entityName}.
    */
   entityName: string | null;
@@ -183,6 +185,7 @@ export interface ClientQuotaRecordInit {
    * Whom the quota applies to: one entry for a user, a client ID or an IP address, or two for a
    * combination of user and client ID.
    *
+   * Type []EntityData, versions 0+.
    * See {@linkcode ClientQuotaRecord.entity}.
    */
   entity: readonly ClientQuotaRecordEntityDataInit[];
@@ -190,6 +193,7 @@ export interface ClientQuotaRecordInit {
    * Which quota changes: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
    * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ClientQuotaRecord.key}.
    */
   key: string;
@@ -197,12 +201,14 @@ export interface ClientQuotaRecordInit {
    * The limit on each broker, in the unit of `key`, such as bytes per second or percent of one
    * thread's time. It is ignored if `remove` is true.
    *
+   * Type float64, versions 0+.
    * See {@linkcode ClientQuotaRecord.value}.
    */
   value: number;
   /**
    * True deletes the quota, so that a less specific one or none applies. False sets it to `value`.
    *
+   * Type bool, versions 0+.
    * See {@linkcode ClientQuotaRecord.remove}.
    */
   remove: boolean;

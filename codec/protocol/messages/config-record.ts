@@ -137,6 +137,7 @@ export interface ConfigRecordInit {
    * A `ConfigResourceType`: TOPIC (2), BROKER (4), CLIENT_METRICS (16) or GROUP (32). Logger levels
    * are not stored in the log.
    *
+   * Type int8, versions 0+.
    * See {@linkcode ConfigRecord.resourceType}.
    */
   resourceType: number;
@@ -144,6 +145,7 @@ export interface ConfigRecordInit {
    * The topic name, the node ID in decimal, the name of the metrics subscription, or the group ID.
    * For a broker, an empty name sets the default for the whole cluster.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConfigRecord.resourceName}.
    */
   resourceName: string;
@@ -151,6 +153,7 @@ export interface ConfigRecordInit {
    * The key of the config, such as `retention.ms`. A later record for the same resource and key
    * replaces this one.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConfigRecord.name}.
    */
   name: string;
@@ -158,6 +161,7 @@ export interface ConfigRecordInit {
    * The whole new value as text, or null to delete the override so that the default applies.
    * Sensitive values are not encrypted.
    *
+   * Type string, versions 0+, nullable in 0+, secret.
    * See {@linkcode ConfigRecord.value}.
    */
   value: string | null;

@@ -156,6 +156,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.topicId}.
    */
   topicId: string;
@@ -163,6 +164,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
    * The indexes of the partitions within the topic, in no particular order. `assignmentEpochs` uses
    * the same order.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -171,6 +173,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit {
    * stale epoch is accepted if that epoch is at least this one. Older records lack it, and
    * `memberEpoch` applies.
    *
+   * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValueTopicPartitions.assignmentEpochs}.
    */
   assignmentEpochs?: readonly number[] | null | undefined;
@@ -251,6 +254,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueInit {
    * (`MemberEpoch.LEAVE_GROUP_STATIC`) while a static member has left temporarily and keeps its
    * partitions.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.memberEpoch}.
    */
   memberEpoch: number;
@@ -258,6 +262,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueInit {
    * The member's epoch before the last update. In case a response was lost, the coordinator still
    * accepts it in a heartbeat that reports only assigned partitions.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.previousMemberEpoch}.
    */
   previousMemberEpoch: number;
@@ -265,6 +270,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueInit {
    * 0 if the member is stable, 1 if it must still revoke partitions, and 2 if it is waiting for
    * other members to release partitions of its target.
    *
+   * Type int8, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.state}.
    */
   state: number;
@@ -272,6 +278,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueInit {
    * The partitions that the member may consume now, by topic. It excludes those being revoked and
    * those that another member has not yet released.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.assignedPartitions}.
    */
   assignedPartitions: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[];
@@ -279,6 +286,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueInit {
    * The partitions that the member must stop consuming. No other member receives them until a
    * heartbeat no longer reports them as owned, or the member is removed.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ConsumerGroupCurrentMemberAssignmentValue.partitionsPendingRevocation}.
    */
   partitionsPendingRevocation: readonly ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsInit[];

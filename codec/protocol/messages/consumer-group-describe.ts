@@ -161,12 +161,14 @@ export interface ConsumerGroupDescribeRequestInit {
    * The consumer groups to describe. A group that another broker coordinates fails with
    * NOT_COORDINATOR (16), without affecting the others.
    *
+   * Type []string, versions 0+, entity type groupId.
    * See {@linkcode ConsumerGroupDescribeRequest.groupIds}.
    */
   groupIds: readonly string[];
   /**
    * Set this to true to receive `authorizedOperations` for each group.
    *
+   * Type bool, versions 0+.
    * See {@linkcode ConsumerGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
    */
   includeAuthorizedOperations?: boolean | undefined;
@@ -307,6 +309,7 @@ export interface ConsumerGroupDescribeResponseTopicPartitionsInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicId}.
    */
   topicId: string;
@@ -314,12 +317,14 @@ export interface ConsumerGroupDescribeResponseTopicPartitionsInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.topicName}.
    */
   topicName: string;
   /**
    * The numbers of this topic's partitions that are part of the assignment, in no particular order.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -350,6 +355,7 @@ export interface ConsumerGroupDescribeResponseAssignmentInit {
    * The partitions of the assignment, grouped by topic. It is empty if the member has none, and
    * omits topics that no longer exist.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseAssignment.topicPartitions}.
    */
   topicPartitions: readonly ConsumerGroupDescribeResponseTopicPartitionsInit[];
@@ -467,18 +473,21 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * Identifies the member in its heartbeats and offset commits. Unlike `instanceId`, it changes
    * when the consumer restarts.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseMember.memberId}.
    */
   memberId: string;
   /**
    * The `group.instance.id` config of a static member (KIP-345), or null for a dynamic member.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupDescribeResponseMember.instanceId}.
    */
   instanceId?: string | null | undefined;
   /**
    * The consumer's `client.rack` config, or null if it did not send one.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupDescribeResponseMember.rackId}.
    */
   rackId?: string | null | undefined;
@@ -487,12 +496,14 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * member has revoked the partitions that it lost, and is -2 for a static member that has left
    * temporarily.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseMember.memberEpoch}.
    */
   memberEpoch: number;
   /**
    * The client ID in the header of the member's requests, which is its `client.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseMember.clientId}.
    */
   clientId: string;
@@ -500,6 +511,7 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * The IP address from which the member connected to the coordinator, with a leading slash, such
    * as `/10.0.0.5`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseMember.clientHost}.
    */
   clientHost: string;
@@ -507,12 +519,14 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * The topics that the member subscribes to by name, whether or not they exist. Topics that only
    * match `subscribedTopicRegex` are not included.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode ConsumerGroupDescribeResponseMember.subscribedTopicNames}.
    */
   subscribedTopicNames: readonly string[];
   /**
    * The RE2/J pattern that the member subscribes to. It is empty or null if the member has none.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupDescribeResponseMember.subscribedTopicRegex}.
    */
   subscribedTopicRegex?: string | null | undefined;
@@ -520,6 +534,7 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * The partitions that the member holds now, as the coordinator knows them. It differs from
    * `targetAssignment` during a rebalance.
    *
+   * Type Assignment, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseMember.assignment}.
    */
   assignment: ConsumerGroupDescribeResponseAssignmentInit;
@@ -527,6 +542,7 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * The partitions that the assignor chose for the member at `assignmentEpoch`. Other members may
    * still have to release some of them.
    *
+   * Type Assignment, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseMember.targetAssignment}.
    */
   targetAssignment: ConsumerGroupDescribeResponseAssignmentInit;
@@ -534,6 +550,7 @@ export interface ConsumerGroupDescribeResponseMemberInit {
    * The protocol that the member uses: 0 for classic, 1 for consumer, or -1 if it is not known
    * (KIP-1099). A group has both kinds during an online migration.
    *
+   * Type int8, versions 1+, default -1, ignorable.
    * See {@linkcode ConsumerGroupDescribeResponseMember.memberType}.
    */
   memberType?: number | undefined;
@@ -637,6 +654,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
    * describe one of the group's topics.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorCode}.
    */
   errorCode?: number | undefined;
@@ -644,12 +662,14 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupId}.
    */
   groupId: string;
@@ -657,6 +677,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * `Empty` without members, `Assigning` while a new target assignment is pending, `Reconciling`
    * while members move towards it, `Stable` when all have reached it, or `Dead`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupState}.
    */
   groupState: string;
@@ -664,6 +685,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * Increases whenever the group needs a new assignment, such as when its members, their
    * subscriptions or the subscribed topics change.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.groupEpoch}.
    */
   groupEpoch: number;
@@ -671,6 +693,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
    * while a new assignment is pending.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.assignmentEpoch}.
    */
   assignmentEpoch: number;
@@ -678,6 +701,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * The server-side assignor in use, such as `uniform` or `range`: the one that most members
    * prefer, or else the first in `group.consumer.assignors`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.assignorName}.
    */
   assignorName: string;
@@ -685,6 +709,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * The current members, in no particular order, including static members that have left
    * temporarily. It is empty if the group has an error.
    *
+   * Type []Member, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.members}.
    */
   members: readonly ConsumerGroupDescribeResponseMemberInit[];
@@ -692,6 +717,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupInit {
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
    * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
+   * Type int32, versions 0+, default -2147483648.
    * See {@linkcode ConsumerGroupDescribeResponseDescribedGroup.authorizedOperations}.
    */
   authorizedOperations?: number | undefined;
@@ -747,6 +773,7 @@ export interface ConsumerGroupDescribeResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -754,6 +781,7 @@ export interface ConsumerGroupDescribeResponseInit {
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
    *
+   * Type []DescribedGroup, versions 0+.
    * See {@linkcode ConsumerGroupDescribeResponse.groups}.
    */
   groups: readonly ConsumerGroupDescribeResponseDescribedGroupInit[];

@@ -153,6 +153,7 @@ export interface ConsumerGroupHeartbeatRequestTopicPartitionsInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.topicId}.
    */
   topicId: string;
@@ -160,6 +161,7 @@ export interface ConsumerGroupHeartbeatRequestTopicPartitionsInit {
    * The numbers of this topic's partitions that the member owns, including any that it has not
    * finished revoking.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatRequestTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -292,6 +294,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode ConsumerGroupHeartbeatRequest.groupId}.
    */
   groupId: string;
@@ -300,6 +303,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * normally as a UUID (KIP-1082). In version 0, it can join with an empty ID and receive one from
    * the coordinator.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatRequest.memberId}.
    */
   memberId: string;
@@ -308,6 +312,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * (-1), or `LEAVE_GROUP_STATIC` (-2) for a static member that will return and keeps its
    * partitions until its session expires.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatRequest.memberEpoch}.
    */
   memberEpoch: number;
@@ -316,6 +321,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * is required with member epoch -2. Joining with an ID whose holder has not left fails with
    * UNRELEASED_INSTANCE_ID (111).
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatRequest.instanceId}.
    */
   instanceId?: string | null | undefined;
@@ -323,6 +329,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * The consumer's `client.rack` config, for custom assignors; Kafka's own ignore it. Null means
    * that there is none or keeps the last value. An empty string is rejected.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatRequest.rackId}.
    */
   rackId?: string | null | undefined;
@@ -331,6 +338,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * member, in milliseconds, from `max.poll.interval.ms`. It is required when joining. Afterwards,
    * -1 keeps the last value.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode ConsumerGroupHeartbeatRequest.rebalanceTimeoutMs}.
    */
   rebalanceTimeoutMs?: number | undefined;
@@ -338,6 +346,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * The complete list of topics that the member subscribes to by name, or null to keep the last
    * list. When joining, this or `subscribedTopicRegex` must not be null.
    *
+   * Type []string, versions 0+, nullable in 0+, default null, entity type topicName.
    * See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicNames}.
    */
   subscribedTopicNames?: readonly string[] | null | undefined;
@@ -346,6 +355,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * describe. Null keeps the last pattern, and an empty string removes it. A malformed one fails
    * with INVALID_REGULAR_EXPRESSION (128).
    *
+   * Type string, versions 1+, nullable in 1+, default null.
    * See {@linkcode ConsumerGroupHeartbeatRequest.subscribedTopicRegex}.
    */
   subscribedTopicRegex?: string | null | undefined;
@@ -354,6 +364,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * `group.remote.assignor`. Null states no preference or keeps the last one. A name that is not in
    * `group.consumer.assignors` fails with UNSUPPORTED_ASSIGNOR (112).
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatRequest.serverAssignor}.
    */
   serverAssignor?: string | null | undefined;
@@ -362,6 +373,7 @@ export interface ConsumerGroupHeartbeatRequestInit {
    * confirms that it was revoked, so that another member can receive it. It must be empty, not
    * null, when joining.
    *
+   * Type []TopicPartitions, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatRequest.topicPartitions}.
    */
   topicPartitions?: readonly ConsumerGroupHeartbeatRequestTopicPartitionsInit[] | null | undefined;
@@ -587,12 +599,14 @@ export interface ConsumerGroupHeartbeatResponseTopicPartitionsInit {
    * The UUID of an assigned topic. The response has no topic names, so the consumer resolves the ID
    * with Metadata.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.topicId}.
    */
   topicId: string;
   /**
    * The numbers of this topic's partitions that the member may consume, in no particular order.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponseTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -623,6 +637,7 @@ export interface ConsumerGroupHeartbeatResponseAssignmentInit {
    * The complete assignment, not a difference, grouped by topic ID. A partition appears only after
    * its previous owner has released it. An empty list revokes everything.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponseAssignment.topicPartitions}.
    */
   topicPartitions: readonly ConsumerGroupHeartbeatResponseTopicPartitionsInit[];
@@ -726,6 +741,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -735,6 +751,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * UNSUPPORTED_ASSIGNOR (112). After TOPIC_AUTHORIZATION_FAILED (29), the member can continue once
    * it has the permission.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -742,6 +759,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -749,6 +767,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * The ID to use in later requests: the one that was sent, or a new one if a version 0 member
    * joined without an ID. It is null after an error.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatResponse.memberId}.
    */
   memberId?: string | null | undefined;
@@ -756,6 +775,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * The epoch that the member must send in its next heartbeat and in OffsetCommit. It increases as
    * the member moves to newer assignments, and is -1 or -2 after the member leaves.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponse.memberEpoch}.
    */
   memberEpoch: number;
@@ -764,6 +784,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * `consumer.heartbeat.interval.ms` config, or else the broker's
    * `group.consumer.heartbeat.interval.ms`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupHeartbeatResponse.heartbeatIntervalMs}.
    */
   heartbeatIntervalMs: number;
@@ -771,6 +792,7 @@ export interface ConsumerGroupHeartbeatResponseInit {
    * The partitions that the member should own now, or null if they are unchanged. The member
    * revokes the others, starts on the new ones, and confirms with `topicPartitions` in a heartbeat.
    *
+   * Type Assignment, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerGroupHeartbeatResponse.assignment}.
    */
   assignment?: ConsumerGroupHeartbeatResponseAssignmentInit | null | undefined;

@@ -147,6 +147,7 @@ export interface ConsumerGroupMemberMetadataValueClassicProtocolInit {
   /**
    * The name of a client-side assignor, such as `range` or `cooperative-sticky`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.name}.
    */
   name: string;
@@ -154,6 +155,7 @@ export interface ConsumerGroupMemberMetadataValueClassicProtocolInit {
    * The bytes that the member sent for this assignor: an int16 version and a
    * ConsumerProtocolSubscription.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValueClassicProtocol.metadata}.
    */
   metadata: Uint8Array;
@@ -193,6 +195,7 @@ export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataInit {
    * How long the classic member may go without a heartbeat before it is removed, in milliseconds.
    * It comes from its `session.timeout.ms` config.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.sessionTimeoutMs}.
    */
   sessionTimeoutMs: number;
@@ -200,6 +203,7 @@ export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataInit {
    * The protocols from the member's JoinGroup request, in order of preference. The coordinator
    * needs them to convert the group back to a classic group.
    *
+   * Type []ClassicProtocol, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValueClassicMemberMetadata.supportedProtocols}.
    */
   supportedProtocols: readonly ConsumerGroupMemberMetadataValueClassicProtocolInit[];
@@ -313,6 +317,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.instanceId}.
    */
   instanceId: string | null;
@@ -320,6 +325,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * The consumer's `client.rack` config, which is available to the assignor, or null if it is not
    * set.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.rackId}.
    */
   rackId: string | null;
@@ -327,12 +333,14 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * The `client.id` from the header of the member's request. It is reported when the group is
    * described, and need not be unique.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.clientId}.
    */
   clientId: string;
   /**
    * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.clientHost}.
    */
   clientHost: string;
@@ -340,6 +348,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * The topics that the member subscribes to by name, sorted. They need not exist, and matches of
    * `subscribedTopicRegex` are not included.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.subscribedTopicNames}.
    */
   subscribedTopicNames: readonly string[];
@@ -347,6 +356,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * The RE2/J pattern that the member subscribes to, or empty or null if there is none. Its matches
    * are stored in a ConsumerGroupRegularExpressionValue.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.subscribedTopicRegex}.
    */
   subscribedTopicRegex: string | null;
@@ -354,6 +364,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * How long the member may take to revoke partitions before the coordinator removes it, in
    * milliseconds. It comes from the consumer's `max.poll.interval.ms` config.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode ConsumerGroupMemberMetadataValue.rebalanceTimeoutMs}.
    */
   rebalanceTimeoutMs?: number | undefined;
@@ -361,6 +372,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * The consumer's `group.remote.assignor` config, such as `uniform` or `range`, or null for no
    * preference. The group uses the assignor that most members name.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.serverAssignor}.
    */
   serverAssignor: string | null;
@@ -368,6 +380,7 @@ export interface ConsumerGroupMemberMetadataValueInit {
    * Set for a member that still uses JoinGroup and SyncGroup, as during an online migration between
    * the protocols. It is null for a member that uses ConsumerGroupHeartbeat.
    *
+   * Type ClassicMemberMetadata, versions 0+, nullable in 0+, tag 0 in 0+.
    * See {@linkcode ConsumerGroupMemberMetadataValue.classicMemberMetadata}.
    */
   classicMemberMetadata?: ConsumerGroupMemberMetadataValueClassicMemberMetadataInit | null | undefined;

@@ -118,6 +118,7 @@ export interface ConsumerGroupMetadataKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ConsumerGroupMetadataKey.groupId}.
    */
   groupId: string;

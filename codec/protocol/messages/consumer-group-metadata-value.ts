@@ -142,6 +142,7 @@ export interface ConsumerGroupMetadataValueInit {
    * The group epoch, which increases when members join or leave, or when subscriptions or the
    * subscribed topics change. Each increase calls for a new target assignment.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupMetadataValue.epoch}.
    */
   epoch: number;
@@ -150,6 +151,7 @@ export interface ConsumerGroupMetadataValueInit {
    * (KIP-1101). When it changes, the coordinator increases the group epoch. It is 0 in records from
    * before Kafka 4.1.
    *
+   * Type int64, versions 0+, tag 0 in 0+, default 0.
    * See {@linkcode ConsumerGroupMetadataValue.metadataHash}.
    */
   metadataHash?: bigint | undefined;

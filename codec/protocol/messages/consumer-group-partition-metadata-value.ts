@@ -132,12 +132,14 @@ export interface ConsumerGroupPartitionMetadataValuePartitionMetadataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.partition}.
    */
   partition: number;
   /**
    * The distinct `broker.rack` values of the brokers that have a replica of this partition.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValuePartitionMetadata.racks}.
    */
   racks: readonly string[];
@@ -195,6 +197,7 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicId}.
    */
   topicId: string;
@@ -202,6 +205,7 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.topicName}.
    */
   topicName: string;
@@ -209,6 +213,7 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
    * How many partitions the topic had when the record was written. A different count caused a new
    * group epoch.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.numPartitions}.
    */
   numPartitions: number;
@@ -216,6 +221,7 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadataInit {
    * The racks of each partition's replicas, for rack-aware assignment. It is empty if no racks were
    * recorded.
    *
+   * Type []PartitionMetadata, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValueTopicMetadata.partitionMetadata}.
    */
   partitionMetadata: readonly ConsumerGroupPartitionMetadataValuePartitionMetadataInit[];
@@ -258,6 +264,7 @@ export interface ConsumerGroupPartitionMetadataValueInit {
   /**
    * One entry for each existing topic that at least one member subscribes to.
    *
+   * Type []TopicMetadata, versions 0+.
    * See {@linkcode ConsumerGroupPartitionMetadataValue.topics}.
    */
   topics: readonly ConsumerGroupPartitionMetadataValueTopicMetadataInit[];

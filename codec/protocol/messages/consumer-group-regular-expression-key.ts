@@ -130,6 +130,7 @@ export interface ConsumerGroupRegularExpressionKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ConsumerGroupRegularExpressionKey.groupId}.
    */
   groupId: string;
@@ -137,6 +138,7 @@ export interface ConsumerGroupRegularExpressionKeyInit {
    * The RE2/J pattern exactly as members sent it in `subscribedTopicRegex`. Members with the same
    * pattern share one record.
    *
+   * Type string, versions 0.
    * See {@linkcode ConsumerGroupRegularExpressionKey.regularExpression}.
    */
   regularExpression: string;

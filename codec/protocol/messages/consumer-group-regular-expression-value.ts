@@ -151,6 +151,7 @@ export interface ConsumerGroupRegularExpressionValueInit {
    * The names of the matching topics, sorted, without those that the member that triggered the
    * match may not describe. They count as subscribed for every member that uses the pattern.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ConsumerGroupRegularExpressionValue.topics}.
    */
   topics: readonly string[];
@@ -158,6 +159,7 @@ export interface ConsumerGroupRegularExpressionValueInit {
    * The offset of the cluster metadata against which the pattern was matched. The coordinator
    * matches it again if topics were created after this offset.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ConsumerGroupRegularExpressionValue.version}.
    */
   version: bigint;
@@ -165,6 +167,7 @@ export interface ConsumerGroupRegularExpressionValueInit {
    * When the pattern was matched, in milliseconds since the Unix epoch. The coordinator uses it to
    * decide when the next refresh is due.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ConsumerGroupRegularExpressionValue.timestamp}.
    */
   timestamp: bigint;

@@ -130,6 +130,7 @@ export interface ConsumerGroupTargetAssignmentMemberKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ConsumerGroupTargetAssignmentMemberKey.groupId}.
    */
   groupId: string;
@@ -137,6 +138,7 @@ export interface ConsumerGroupTargetAssignmentMemberKeyInit {
    * Identifies the member within the group. The consumer generates it (KIP-1082), or the
    * coordinator does for older clients and classic members.
    *
+   * Type string, versions 0.
    * See {@linkcode ConsumerGroupTargetAssignmentMemberKey.memberId}.
    */
   memberId: string;

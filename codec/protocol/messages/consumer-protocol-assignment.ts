@@ -130,12 +130,14 @@ export interface ConsumerProtocolAssignmentTopicPartitionInit {
    * The name of a topic from which the member is to consume. The classic protocol does not use
    * topic IDs.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ConsumerProtocolAssignmentTopicPartition.topic}.
    */
   topic: string;
   /**
    * The indexes of this topic's partitions that the member is to consume.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ConsumerProtocolAssignmentTopicPartition.partitions}.
    */
   partitions: readonly number[];
@@ -187,6 +189,7 @@ export interface ConsumerProtocolAssignmentInit {
    * Everything that the member may consume in this generation, grouped by topic. With cooperative
    * rebalancing (KIP-429), the member revokes any partition that it owns and that is missing here.
    *
+   * Type []TopicPartition, versions 0+.
    * See {@linkcode ConsumerProtocolAssignment.assignedPartitions}.
    */
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartitionInit[];
@@ -194,6 +197,7 @@ export interface ConsumerProtocolAssignmentInit {
    * Opaque data from the leader's assignor to the member's assignor, or null. Kafka Streams puts
    * its task assignment here.
    *
+   * Type bytes, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerProtocolAssignment.userData}.
    */
   userData?: Uint8Array | null | undefined;

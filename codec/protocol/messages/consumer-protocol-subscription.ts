@@ -138,6 +138,7 @@ export interface ConsumerProtocolSubscriptionTopicPartitionInit {
    * The name of a topic of which the member still owns partitions. The member may no longer
    * subscribe to it.
    *
+   * Type string, versions 1+, entity type topicName.
    * See {@linkcode ConsumerProtocolSubscriptionTopicPartition.topic}.
    */
   topic: string;
@@ -145,6 +146,7 @@ export interface ConsumerProtocolSubscriptionTopicPartitionInit {
    * The indexes of the partitions that the member owns in this topic. It must revoke one before the
    * leader may assign it to another member.
    *
+   * Type []int32, versions 1+.
    * See {@linkcode ConsumerProtocolSubscriptionTopicPartition.partitions}.
    */
   partitions: readonly number[];
@@ -223,6 +225,7 @@ export interface ConsumerProtocolSubscriptionInit {
    * The names of the subscribed topics. A consumer that subscribes to a pattern matches it itself
    * and lists the result.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ConsumerProtocolSubscription.topics}.
    */
   topics: readonly string[];
@@ -230,6 +233,7 @@ export interface ConsumerProtocolSubscriptionInit {
    * Opaque data for the leader's assignor, or null. The sticky assignor puts the member's previous
    * assignment here, and Kafka Streams a SubscriptionInfoData.
    *
+   * Type bytes, versions 0+, nullable in 0+, default null.
    * See {@linkcode ConsumerProtocolSubscription.userData}.
    */
   userData?: Uint8Array | null | undefined;
@@ -237,6 +241,7 @@ export interface ConsumerProtocolSubscriptionInit {
    * The partitions that the member keeps consuming during a cooperative rebalance (KIP-429). It is
    * empty with eager rebalancing, where a member revokes everything before it joins.
    *
+   * Type []TopicPartition, versions 1+, ignorable.
    * See {@linkcode ConsumerProtocolSubscription.ownedPartitions}.
    */
   ownedPartitions?: readonly ConsumerProtocolSubscriptionTopicPartitionInit[] | undefined;
@@ -244,6 +249,7 @@ export interface ConsumerProtocolSubscriptionInit {
    * The last generation that the member took part in, or -1 if there is none (KIP-792). If two
    * members claim a partition, sticky assignors trust the higher generation.
    *
+   * Type int32, versions 2+, default -1, ignorable.
    * See {@linkcode ConsumerProtocolSubscription.generationId}.
    */
   generationId?: number | undefined;
@@ -251,6 +257,7 @@ export interface ConsumerProtocolSubscriptionInit {
    * The consumer's `client.rack` config, or null if it is not set. Assignors use it to prefer
    * partitions that have a replica in the same rack (KIP-881).
    *
+   * Type string, versions 3+, nullable in 3+, default null, ignorable.
    * See {@linkcode ConsumerProtocolSubscription.rackId}.
    */
   rackId?: string | null | undefined;

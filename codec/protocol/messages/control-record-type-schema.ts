@@ -116,6 +116,7 @@ export interface ControlRecordTypeSchemaInit {
    * LeaderChangeMessage, 3 for SnapshotHeaderRecord, 4 for SnapshotFooterRecord, 5 for
    * KRaftVersionRecord and 6 for VotersRecord.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ControlRecordTypeSchema.type}.
    */
   type: number;

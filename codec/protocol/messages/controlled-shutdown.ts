@@ -154,6 +154,7 @@ export interface ControlledShutdownRequestInit {
    * The `broker.id` of the broker that is shutting down. The controller rejects a broker that it
    * does not consider alive.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode ControlledShutdownRequest.brokerId}.
    */
   brokerId: number;
@@ -161,6 +162,7 @@ export interface ControlledShutdownRequestInit {
    * The epoch of the sender's current registration in ZooKeeper, or -1 to skip the check. An older
    * epoch fails with STALE_BROKER_EPOCH (77), as specified in KIP-380.
    *
+   * Type int64, versions 2+, default -1, ignorable.
    * See {@linkcode ControlledShutdownRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -290,12 +292,14 @@ export interface ControlledShutdownResponseRemainingPartitionInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ControlledShutdownResponseRemainingPartition.topicName}.
    */
   topicName: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ControlledShutdownResponseRemainingPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -347,6 +351,7 @@ export interface ControlledShutdownResponseInit {
    * STALE_CONTROLLER_EPOCH (11) if the receiver is no longer the controller, and STALE_BROKER_EPOCH
    * (77).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ControlledShutdownResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -354,6 +359,7 @@ export interface ControlledShutdownResponseInit {
    * The replicated partitions that the broker still leads, usually because no other replica is in
    * sync. Empty means that it can shut down.
    *
+   * Type []RemainingPartition, versions 0+.
    * See {@linkcode ControlledShutdownResponse.remainingPartitions}.
    */
   remainingPartitions: readonly ControlledShutdownResponseRemainingPartitionInit[];

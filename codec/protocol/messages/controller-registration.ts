@@ -159,18 +159,21 @@ export interface ControllerRegistrationRequestListenerInit {
   /**
    * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ControllerRegistrationRequestListener.name}.
    */
   name: string;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode ControllerRegistrationRequestListener.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode ControllerRegistrationRequestListener.port}.
    */
   port: number;
@@ -178,6 +181,7 @@ export interface ControllerRegistrationRequestListenerInit {
    * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
    * and 3 for SASL_SSL.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ControllerRegistrationRequestListener.securityProtocol}.
    */
   securityProtocol: number;
@@ -224,6 +228,7 @@ export interface ControllerRegistrationRequestFeatureInit {
   /**
    * The feature to which the range applies, such as `metadata.version` or `kraft.version`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ControllerRegistrationRequestFeature.name}.
    */
   name: string;
@@ -231,6 +236,7 @@ export interface ControllerRegistrationRequestFeatureInit {
    * The lowest level of the feature that this controller can run, inclusive. 0 means that it can
    * also run with the feature disabled.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ControllerRegistrationRequestFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
@@ -238,6 +244,7 @@ export interface ControllerRegistrationRequestFeatureInit {
    * The highest level of the feature that this controller can run, inclusive. While the controller
    * is registered, UpdateFeatures cannot finalize a higher level.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ControllerRegistrationRequestFeature.maxSupportedVersion}.
    */
   maxSupportedVersion: number;
@@ -319,6 +326,7 @@ export interface ControllerRegistrationRequestInit {
    * The `node.id` config of the controller that registers. The request replaces any earlier
    * registration with this ID.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ControllerRegistrationRequest.controllerId}.
    */
   controllerId: number;
@@ -326,6 +334,7 @@ export interface ControllerRegistrationRequestInit {
    * A random UUID that the controller generates each time it starts, by which it recognizes whether
    * the registration in the log belongs to its current run.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ControllerRegistrationRequest.incarnationId}.
    */
   incarnationId: string;
@@ -334,6 +343,7 @@ export interface ControllerRegistrationRequestInit {
    * `zookeeper.metadata.migration.enable` (KIP-866). Kafka 4 always sends false and ignores the
    * value.
    *
+   * Type bool, versions 0+.
    * See {@linkcode ControllerRegistrationRequest.zkMigrationReady}.
    */
   zkMigrationReady: boolean;
@@ -341,6 +351,7 @@ export interface ControllerRegistrationRequestInit {
    * The endpoints at which the controller can be reached, one for each controller listener.
    * DescribeCluster returns them to clients that use `bootstrap.controllers`.
    *
+   * Type []Listener, versions 0+.
    * See {@linkcode ControllerRegistrationRequest.listeners}.
    */
   listeners: readonly ControllerRegistrationRequestListenerInit[];
@@ -348,6 +359,7 @@ export interface ControllerRegistrationRequestInit {
    * The range of levels that the controller's software supports for each feature. The active
    * controller rejects an UpdateFeatures request for a level outside this range.
    *
+   * Type []Feature, versions 0+.
    * See {@linkcode ControllerRegistrationRequest.features}.
    */
   features: readonly ControllerRegistrationRequestFeatureInit[];
@@ -589,6 +601,7 @@ export interface ControllerRegistrationResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ControllerRegistrationResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -596,6 +609,7 @@ export interface ControllerRegistrationResponseInit {
    * 0 if the controller was registered. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
    * NOT_CONTROLLER (41), and UNSUPPORTED_VERSION (35) if `metadata.version` is older than 3.7.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ControllerRegistrationResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -603,6 +617,7 @@ export interface ControllerRegistrationResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ControllerRegistrationResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;

@@ -167,6 +167,7 @@ export interface CreateAclsRequestAclCreationInit {
    * The kind of resource to protect, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
    * transactional ID, 6 delegation token or, from version 3, 7 user. `ANY` (1) is only for filters.
    *
+   * Type int8, versions 0+.
    * See {@linkcode CreateAclsRequestAclCreation.resourceType}.
    */
   resourceType: number;
@@ -174,6 +175,7 @@ export interface CreateAclsRequestAclCreationInit {
    * The name of the resource, or a prefix of names, which must not be empty. The literal name `*`
    * stands for all resources of the type, and the cluster is named `kafka-cluster`.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateAclsRequestAclCreation.resourceName}.
    */
   resourceName: string;
@@ -181,6 +183,7 @@ export interface CreateAclsRequestAclCreationInit {
    * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
    * `PREFIXED` (4) for its start (KIP-290). The other types are only for filters.
    *
+   * Type int8, versions 1+, default 3.
    * See {@linkcode CreateAclsRequestAclCreation.resourcePatternType}.
    */
   resourcePatternType?: number | undefined;
@@ -188,6 +191,7 @@ export interface CreateAclsRequestAclCreationInit {
    * Whom the ACL applies to, as a type and a name separated by a colon, such as `User:alice`.
    * `User:*` stands for all users.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateAclsRequestAclCreation.principal}.
    */
   principal: string;
@@ -195,6 +199,7 @@ export interface CreateAclsRequestAclCreationInit {
    * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
    * CIDR range. The standard authorizer does not resolve host names.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateAclsRequestAclCreation.host}.
    */
   host: string;
@@ -202,6 +207,7 @@ export interface CreateAclsRequestAclCreationInit {
    * The `AclOperation` to allow or deny, such as `READ` (3) or `WRITE` (4). `ALL` (2) covers every
    * operation, and `ANY` (1) is only for filters.
    *
+   * Type int8, versions 0+.
    * See {@linkcode CreateAclsRequestAclCreation.operation}.
    */
   operation: number;
@@ -209,6 +215,7 @@ export interface CreateAclsRequestAclCreationInit {
    * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
    * is denied.
    *
+   * Type int8, versions 0+.
    * See {@linkcode CreateAclsRequestAclCreation.permissionType}.
    */
   permissionType: number;
@@ -253,6 +260,7 @@ export interface CreateAclsRequestInit {
    * The ACLs to add, each for one principal, host and operation. The response has one result for
    * each, in the same order.
    *
+   * Type []AclCreation, versions 0+.
    * See {@linkcode CreateAclsRequest.creations}.
    */
   creations: readonly CreateAclsRequestAclCreationInit[];
@@ -425,6 +433,7 @@ export interface CreateAclsResponseAclCreationResultInit {
    * 0 if the ACL was created or already existed. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
    * SECURITY_DISABLED (54), and INVALID_REQUEST (42) for a malformed ACL.
    *
+   * Type int16, versions 0+.
    * See {@linkcode CreateAclsResponseAclCreationResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -432,6 +441,7 @@ export interface CreateAclsResponseAclCreationResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode CreateAclsResponseAclCreationResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -485,6 +495,7 @@ export interface CreateAclsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreateAclsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -492,6 +503,7 @@ export interface CreateAclsResponseInit {
    * One result for each entry of `creations`, in the same order. Only its position identifies the
    * ACL.
    *
+   * Type []AclCreationResult, versions 0+.
    * See {@linkcode CreateAclsResponse.results}.
    */
   results: readonly CreateAclsResponseAclCreationResultInit[];

@@ -144,12 +144,14 @@ export interface CreateDelegationTokenRequestCreatableRenewersInit {
   /**
    * Must be `User`. Any other type fails the request with INVALID_PRINCIPAL_TYPE (67).
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalType}.
    */
   principalType: string;
   /**
    * The user name of the renewer, without the `User:` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateDelegationTokenRequestCreatableRenewers.principalName}.
    */
   principalName: string;
@@ -220,6 +222,7 @@ export interface CreateDelegationTokenRequestInit {
    * The type of the principal in `ownerPrincipalName`, normally `User`. It is ignored if that name
    * is null or empty.
    *
+   * Type string, versions 3+, nullable in 3+.
    * See {@linkcode CreateDelegationTokenRequest.ownerPrincipalType}.
    */
   ownerPrincipalType?: string | null | undefined;
@@ -227,12 +230,14 @@ export interface CreateDelegationTokenRequestInit {
    * The user that the token authenticates as, or null or empty for the sender. Naming another user
    * requires the `CREATE_TOKENS` permission on that user (KIP-373).
    *
+   * Type string, versions 3+, nullable in 3+.
    * See {@linkcode CreateDelegationTokenRequest.ownerPrincipalName}.
    */
   ownerPrincipalName?: string | null | undefined;
   /**
    * The principals that may renew or expire the token in addition to its owner. It can be empty.
    *
+   * Type []CreatableRenewers, versions 0+.
    * See {@linkcode CreateDelegationTokenRequest.renewers}. Default: empty.
    */
   renewers?: readonly CreateDelegationTokenRequestCreatableRenewersInit[] | undefined;
@@ -240,6 +245,7 @@ export interface CreateDelegationTokenRequestInit {
    * How long the token can be kept alive by renewals, in milliseconds. It is capped at
    * `delegation.token.max.lifetime.ms`, and -1 or 0 selects that limit.
    *
+   * Type int64, versions 0+.
    * See {@linkcode CreateDelegationTokenRequest.maxLifetimeMs}. Default: -1.
    */
   maxLifetimeMs?: bigint | undefined;
@@ -539,12 +545,14 @@ export interface CreateDelegationTokenResponseInit {
    * DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64), DELEGATION_TOKEN_AUTHORIZATION_FAILED (65) and
    * INVALID_PRINCIPAL_TYPE (67).
    *
+   * Type int16, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The type of the token's owner, which is normally `User`.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.principalType}.
    */
   principalType: string;
@@ -552,6 +560,7 @@ export interface CreateDelegationTokenResponseInit {
    * The name of the token's owner. A client that authenticates with the token acts as this
    * principal and is subject to its ACLs.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.principalName}.
    */
   principalName: string;
@@ -559,6 +568,7 @@ export interface CreateDelegationTokenResponseInit {
    * The type of the principal that sent the CreateDelegationToken request, which is normally
    * `User`.
    *
+   * Type string, versions 3+.
    * See {@linkcode CreateDelegationTokenResponse.tokenRequesterPrincipalType}.
    */
   tokenRequesterPrincipalType?: string | undefined;
@@ -566,12 +576,14 @@ export interface CreateDelegationTokenResponseInit {
    * The name of the principal that sent the CreateDelegationToken request. It differs from the
    * owner if the token was created for another user (KIP-373).
    *
+   * Type string, versions 3+.
    * See {@linkcode CreateDelegationTokenResponse.tokenRequesterPrincipalName}.
    */
   tokenRequesterPrincipalName?: string | undefined;
   /**
    * When the token was created, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.issueTimestampMs}.
    */
   issueTimestampMs: bigint;
@@ -579,12 +591,14 @@ export interface CreateDelegationTokenResponseInit {
    * When the token expires unless it is renewed, in milliseconds since the Unix epoch.
    * RenewDelegationToken can move it as far as `maxTimestampMs`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.expiryTimestampMs}.
    */
   expiryTimestampMs: bigint;
   /**
    * The time beyond which no renewal can extend the token, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.maxTimestampMs}.
    */
   maxTimestampMs: bigint;
@@ -592,6 +606,7 @@ export interface CreateDelegationTokenResponseInit {
    * The public identifier of the token. It is the SCRAM user name when a client authenticates with
    * the token.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.tokenId}.
    */
   tokenId: string;
@@ -599,6 +614,7 @@ export interface CreateDelegationTokenResponseInit {
    * The token's secret, computed from `tokenId` and `delegation.token.secret.key`. Its Base64 form
    * is the SCRAM password, and the bytes identify the token when it is renewed or expired.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode CreateDelegationTokenResponse.hmac}.
    */
   hmac: Uint8Array;
@@ -607,6 +623,7 @@ export interface CreateDelegationTokenResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreateDelegationTokenResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;

@@ -132,6 +132,7 @@ export interface CreatePartitionsRequestAssignmentInit {
    * distinct, registered and as many as the topic's replication factor, or
    * INVALID_REPLICA_ASSIGNMENT (39) follows.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode CreatePartitionsRequestAssignment.brokerIds}.
    */
   brokerIds: readonly number[];
@@ -180,6 +181,7 @@ export interface CreatePartitionsRequestTopicInit {
    * The topic to add partitions to. If it does not exist, it fails with UNKNOWN_TOPIC_OR_PARTITION
    * (3).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode CreatePartitionsRequestTopic.name}.
    */
   name: string;
@@ -187,6 +189,7 @@ export interface CreatePartitionsRequestTopicInit {
    * The total number of partitions that the topic should have, not the number to add. Unless it
    * exceeds the current number, the topic fails with INVALID_PARTITIONS (37).
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreatePartitionsRequestTopic.count}.
    */
   count: number;
@@ -194,6 +197,7 @@ export interface CreatePartitionsRequestTopicInit {
    * The replicas of each new partition, in partition order, or null to let the controller place
    * them. There must be exactly one entry for each partition that is added.
    *
+   * Type []CreatePartitionsAssignment, versions 0+, nullable in 0+.
    * See {@linkcode CreatePartitionsRequestTopic.assignments}. Default: null.
    */
   assignments?: readonly CreatePartitionsRequestAssignmentInit[] | null | undefined;
@@ -255,6 +259,7 @@ export interface CreatePartitionsRequestInit {
    * The topics to grow, each of which succeeds or fails separately. A topic that is listed twice
    * fails with INVALID_REQUEST (42).
    *
+   * Type []CreatePartitionsTopic, versions 0+.
    * See {@linkcode CreatePartitionsRequest.topics}.
    */
   topics: readonly CreatePartitionsRequestTopicInit[];
@@ -262,12 +267,14 @@ export interface CreatePartitionsRequestInit {
    * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
    * timeout does not prove that the partitions were not created.
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreatePartitionsRequest.timeoutMs}. Default: 60000.
    */
   timeoutMs?: number | undefined;
   /**
    * Set this to true to check the request and receive any errors without creating partitions.
    *
+   * Type bool, versions 0+.
    * See {@linkcode CreatePartitionsRequest.validateOnly}. Default: false.
    */
   validateOnly?: boolean | undefined;
@@ -508,6 +515,7 @@ export interface CreatePartitionsResponseTopicResultInit {
   /**
    * The topic name from the request, by which the client matches this result.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode CreatePartitionsResponseTopicResult.name}.
    */
   name: string;
@@ -516,6 +524,7 @@ export interface CreatePartitionsResponseTopicResultInit {
    * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29) and, from version 3,
    * THROTTLING_QUOTA_EXCEEDED (89).
    *
+   * Type int16, versions 0+.
    * See {@linkcode CreatePartitionsResponseTopicResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -523,6 +532,7 @@ export interface CreatePartitionsResponseTopicResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode CreatePartitionsResponseTopicResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -576,6 +586,7 @@ export interface CreatePartitionsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreatePartitionsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -583,6 +594,7 @@ export interface CreatePartitionsResponseInit {
    * One entry for each requested topic, including those that failed, and not necessarily in the
    * order of the request.
    *
+   * Type []CreatePartitionsTopicResult, versions 0+.
    * See {@linkcode CreatePartitionsResponse.results}.
    */
   results: readonly CreatePartitionsResponseTopicResultInit[];

@@ -142,6 +142,7 @@ export interface CreateTopicsRequestCreatableReplicaAssignmentInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.partitionIndex}.
    */
   partitionIndex: number;
@@ -149,6 +150,7 @@ export interface CreateTopicsRequestCreatableReplicaAssignmentInit {
    * The node IDs of the brokers that store this partition, with the preferred leader first. They
    * must be distinct, and every partition must have the same number of them.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode CreateTopicsRequestCreatableReplicaAssignment.brokerIds}.
    */
   brokerIds: readonly number[];
@@ -188,6 +190,7 @@ export interface CreateTopicsRequestCreatableTopicConfigInit {
    * The name of a topic config, such as `retention.ms` or `cleanup.policy`, and not of its broker
    * equivalent, such as `log.retention.ms`.
    *
+   * Type string, versions 0+.
    * See {@linkcode CreateTopicsRequestCreatableTopicConfig.name}.
    */
   name: string;
@@ -195,6 +198,7 @@ export interface CreateTopicsRequestCreatableTopicConfigInit {
    * The value as text, with commas between the items of a list. Null fails with INVALID_CONFIG
    * (40); omit the entry to use the default.
    *
+   * Type string, versions 0+, nullable in 0+, secret.
    * See {@linkcode CreateTopicsRequestCreatableTopicConfig.value}.
    */
   value: string | null;
@@ -263,6 +267,7 @@ export interface CreateTopicsRequestCreatableTopicInit {
    * differs from an existing topic only in dots versus underscores, fails with
    * INVALID_TOPIC_EXCEPTION (17).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode CreateTopicsRequestCreatableTopic.name}.
    */
   name: string;
@@ -270,6 +275,7 @@ export interface CreateTopicsRequestCreatableTopicInit {
    * How many partitions the topic starts with. It must be -1 if `assignments` is used. Otherwise,
    * from version 4, -1 selects the server's `num.partitions` (KIP-464).
    *
+   * Type int32, versions 0+.
    * See {@linkcode CreateTopicsRequestCreatableTopic.numPartitions}. Default: -1.
    */
   numPartitions?: number | undefined;
@@ -277,6 +283,7 @@ export interface CreateTopicsRequestCreatableTopicInit {
    * How many brokers store each partition, which cannot exceed the number of brokers. It must be -1
    * if `assignments` is used. Otherwise, from version 4, -1 selects `default.replication.factor`.
    *
+   * Type int16, versions 0+.
    * See {@linkcode CreateTopicsRequestCreatableTopic.replicationFactor}. Default: -1.
    */
   replicationFactor?: number | undefined;
@@ -284,6 +291,7 @@ export interface CreateTopicsRequestCreatableTopicInit {
    * The replicas of each partition, or empty to let the controller place them. The partitions must
    * be numbered from 0 without gaps, or the topic fails with INVALID_REPLICA_ASSIGNMENT (39).
    *
+   * Type []CreatableReplicaAssignment, versions 0+.
    * See {@linkcode CreateTopicsRequestCreatableTopic.assignments}. Default: empty.
    */
   assignments?: readonly CreateTopicsRequestCreatableReplicaAssignmentInit[] | undefined;
@@ -291,6 +299,7 @@ export interface CreateTopicsRequestCreatableTopicInit {
    * Topic configs that override the broker's defaults. An unknown name or an invalid value fails
    * the topic with INVALID_CONFIG (40).
    *
+   * Type []CreatableTopicConfig, versions 0+.
    * See {@linkcode CreateTopicsRequestCreatableTopic.configs}. Default: empty.
    */
   configs?: readonly CreateTopicsRequestCreatableTopicConfigInit[] | undefined;
@@ -351,6 +360,7 @@ export interface CreateTopicsRequestInit {
    * The topics to create, each of which succeeds or fails independently. A name that is listed
    * twice fails with INVALID_REQUEST (42).
    *
+   * Type []CreatableTopic, versions 0+.
    * See {@linkcode CreateTopicsRequest.topics}.
    */
   topics: readonly CreateTopicsRequestCreatableTopicInit[];
@@ -358,6 +368,7 @@ export interface CreateTopicsRequestInit {
    * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
    * topic can still be created after a timeout.
    *
+   * Type int32, versions 0+, default 60000.
    * See {@linkcode CreateTopicsRequest.timeoutMs}.
    */
   timeoutMs?: number | undefined;
@@ -365,6 +376,7 @@ export interface CreateTopicsRequestInit {
    * If true, the controller performs its checks, including any `create.topic.policy.class.name`,
    * and returns the results without creating anything.
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode CreateTopicsRequest.validateOnly}.
    */
   validateOnly?: boolean | undefined;
@@ -669,18 +681,21 @@ export interface CreateTopicsResponseCreatableTopicConfigsInit {
   /**
    * The name of a topic config, such as `retention.ms`, whether or not the request set it.
    *
+   * Type string, versions 5+.
    * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.name}.
    */
   name: string;
   /**
    * The value in effect, as text. It is null if the config is sensitive or has no value.
    *
+   * Type string, versions 5+, nullable in 5+, secret.
    * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.value}.
    */
   value: string | null;
   /**
    * Whether the config is fixed, so that AlterConfigs and IncrementalAlterConfigs cannot change it.
    *
+   * Type bool, versions 5+.
    * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.readOnly}.
    */
   readOnly: boolean;
@@ -688,12 +703,14 @@ export interface CreateTopicsResponseCreatableTopicConfigsInit {
    * Where the value comes from, as a `ConfigSource`: TOPIC_CONFIG (1) if the request set it, a
    * dynamic (2, 3) or static (4) broker config, or DEFAULT_CONFIG (5).
    *
+   * Type int8, versions 5+, default -1, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.configSource}.
    */
   configSource?: number | undefined;
   /**
    * Whether the config is a secret, such as a password, in which case `value` is null.
    *
+   * Type bool, versions 5+.
    * See {@linkcode CreateTopicsResponseCreatableTopicConfigs.isSensitive}.
    */
   isSensitive: boolean;
@@ -789,6 +806,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * The topic as it was named in the request. Match results to the request by this name, and not by
    * position.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.name}.
    */
   name: string;
@@ -796,6 +814,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * The UUID that the controller assigned to the new topic (KIP-516), or the zero UUID if it
    * failed. With `validateOnly`, it does not identify any topic.
    *
+   * Type uuid, versions 7+, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.topicId}.
    */
   topicId?: string | undefined;
@@ -804,6 +823,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * INVALID_PARTITIONS (37), INVALID_REPLICATION_FACTOR (38), INVALID_CONFIG (40) and
    * POLICY_VIOLATION (44).
    *
+   * Type int16, versions 0+.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -811,6 +831,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 1+, nullable in 0+, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -819,6 +840,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * and otherwise 0. It does not prevent creation, but withholds `configs`, `numPartitions` and
    * `replicationFactor`.
    *
+   * Type int16, versions 5+, tag 0 in 5+, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.topicConfigErrorCode}.
    */
   topicConfigErrorCode?: number | undefined;
@@ -826,6 +848,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * How many partitions the topic has after defaults were applied, or -1 if `errorCode` or
    * `topicConfigErrorCode` is set.
    *
+   * Type int32, versions 5+, default -1, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.numPartitions}.
    */
   numPartitions?: number | undefined;
@@ -833,6 +856,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * How many replicas each partition has after defaults were applied, or -1 if `errorCode` or
    * `topicConfigErrorCode` is set.
    *
+   * Type int16, versions 5+, default -1, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.replicationFactor}.
    */
   replicationFactor?: number | undefined;
@@ -840,6 +864,7 @@ export interface CreateTopicsResponseCreatableTopicResultInit {
    * The effective configs of the new topic, including inherited defaults. It is empty or null if
    * `errorCode` or `topicConfigErrorCode` is set.
    *
+   * Type []CreatableTopicConfigs, versions 5+, nullable in 5+, ignorable.
    * See {@linkcode CreateTopicsResponseCreatableTopicResult.configs}.
    */
   configs?: readonly CreateTopicsResponseCreatableTopicConfigsInit[] | null | undefined;
@@ -895,6 +920,7 @@ export interface CreateTopicsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 2+, ignorable.
    * See {@linkcode CreateTopicsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -902,6 +928,7 @@ export interface CreateTopicsResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []CreatableTopicResult, versions 0+.
    * See {@linkcode CreateTopicsResponse.topics}.
    */
   topics: readonly CreateTopicsResponseCreatableTopicResultInit[];

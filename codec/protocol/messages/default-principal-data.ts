@@ -129,6 +129,7 @@ export interface DefaultPrincipalDataInit {
   /**
    * The part of the principal before the colon, which is `User` for the default principal builder.
    *
+   * Type string, versions 0+.
    * See {@linkcode DefaultPrincipalData.type}.
    */
   type: string;
@@ -136,6 +137,7 @@ export interface DefaultPrincipalDataInit {
    * The part of the principal after the colon, such as a SASL user name, the distinguished name of
    * a TLS certificate, or `ANONYMOUS`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DefaultPrincipalData.name}.
    */
   name: string;
@@ -143,6 +145,7 @@ export interface DefaultPrincipalDataInit {
    * Whether the client authenticated with a delegation token. Such a client is not allowed to
    * create, renew or expire tokens.
    *
+   * Type bool, versions 0+.
    * See {@linkcode DefaultPrincipalData.tokenAuthenticated}.
    */
   tokenAuthenticated: boolean;

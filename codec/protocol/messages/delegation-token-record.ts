@@ -177,6 +177,7 @@ export interface DelegationTokenRecordInit {
   /**
    * The principal that a client acts as when it authenticates with the token, such as `User:alice`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DelegationTokenRecord.owner}.
    */
   owner: string;
@@ -184,6 +185,7 @@ export interface DelegationTokenRecordInit {
    * The principal that sent CreateDelegationToken. It differs from `owner` if the token was created
    * for another user (KIP-373).
    *
+   * Type string, versions 0+.
    * See {@linkcode DelegationTokenRecord.requester}.
    */
   requester: string;
@@ -191,6 +193,7 @@ export interface DelegationTokenRecordInit {
    * The principals, such as `User:bob`, that may renew or expire the token in addition to its
    * owner.
    *
+   * Type []string, versions 0+.
    * See {@linkcode DelegationTokenRecord.renewers}.
    */
   renewers: readonly string[];
@@ -198,6 +201,7 @@ export interface DelegationTokenRecordInit {
    * When the controller created the token, in milliseconds since the Unix epoch. Renewal does not
    * change it.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DelegationTokenRecord.issueTimestamp}.
    */
   issueTimestamp: bigint;
@@ -205,6 +209,7 @@ export interface DelegationTokenRecordInit {
    * The time beyond which the token cannot be renewed, in milliseconds since the Unix epoch.
    * `delegation.token.max.lifetime.ms` limits it.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DelegationTokenRecord.maxTimestamp}.
    */
   maxTimestamp: bigint;
@@ -212,6 +217,7 @@ export interface DelegationTokenRecordInit {
    * When the token expires unless it is renewed, in milliseconds since the Unix epoch. It is never
    * later than `maxTimestamp`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DelegationTokenRecord.expirationTimestamp}.
    */
   expirationTimestamp: bigint;
@@ -219,6 +225,7 @@ export interface DelegationTokenRecordInit {
    * The token's random identifier, which a client uses as its SCRAM user name. A later record with
    * the same ID replaces this one.
    *
+   * Type string, versions 0+.
    * See {@linkcode DelegationTokenRecord.tokenId}.
    */
   tokenId: string;

@@ -165,6 +165,7 @@ export interface DeleteAclsRequestFilterInit {
    * Matches ACLs on one `AclResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
    * delegation token or, from version 3, 7 user. `ANY` (1) matches all types.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DeleteAclsRequestFilter.resourceTypeFilter}.
    */
   resourceTypeFilter: number;
@@ -172,6 +173,7 @@ export interface DeleteAclsRequestFilterInit {
    * The resource name to match, compared as `patternTypeFilter` specifies, or null for all names.
    * `*` is not a wildcard here: it matches the ACLs that are stored with that name.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DeleteAclsRequestFilter.resourceNameFilter}.
    */
   resourceNameFilter: string | null;
@@ -180,6 +182,7 @@ export interface DeleteAclsRequestFilterInit {
    * given name, and `ANY` (1) those of both types. `MATCH` (2) matches every ACL that applies to
    * the name, including prefixed and wildcard ACLs.
    *
+   * Type int8, versions 1+, default 3.
    * See {@linkcode DeleteAclsRequestFilter.patternTypeFilter}.
    */
   patternTypeFilter?: number | undefined;
@@ -187,6 +190,7 @@ export interface DeleteAclsRequestFilterInit {
    * Matches ACLs with exactly this principal, such as `User:alice`, or null for all principals. A
    * filter for one user does not match ACLs for `User:*`.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DeleteAclsRequestFilter.principalFilter}.
    */
   principalFilter: string | null;
@@ -194,6 +198,7 @@ export interface DeleteAclsRequestFilterInit {
    * Matches ACLs whose host is exactly this string, or null for all hosts. `*` matches only the
    * ACLs that are stored with the wildcard host.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DeleteAclsRequestFilter.hostFilter}.
    */
   hostFilter: string | null;
@@ -201,6 +206,7 @@ export interface DeleteAclsRequestFilterInit {
    * Matches ACLs with exactly this `AclOperation`. `ANY` (1) matches every operation, whereas `ALL`
    * (2) matches only ACLs that were created with `ALL`.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DeleteAclsRequestFilter.operation}.
    */
   operation: number;
@@ -208,6 +214,7 @@ export interface DeleteAclsRequestFilterInit {
    * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3) to match only that kind of ACL, or `ANY` (1)
    * to match both.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DeleteAclsRequestFilter.permissionType}.
    */
   permissionType: number;
@@ -250,6 +257,7 @@ export interface DeleteAclsRequestInit {
    * An ACL is deleted if it matches every field of at least one filter. A filter with only nulls
    * and `ANY` values matches all ACLs of the cluster.
    *
+   * Type []DeleteAclsFilter, versions 0+.
    * See {@linkcode DeleteAclsRequest.filters}.
    */
   filters: readonly DeleteAclsRequestFilterInit[];
@@ -485,6 +493,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * 0 if this ACL was deleted. Any other value means that the authorizer found the ACL but failed
    * to delete it.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.errorCode}.
    */
   errorCode?: number | undefined;
@@ -492,6 +501,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -499,6 +509,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
    * transactional ID, 6 delegation token or, from version 3, 7 user.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.resourceType}.
    */
   resourceType: number;
@@ -506,6 +517,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * The name of the resource, or a prefix of names, depending on `patternType`. The literal name
    * `*` stands for all resources of the type, and the cluster is named `kafka-cluster`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.resourceName}.
    */
   resourceName: string;
@@ -513,6 +525,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
    * `PREFIXED` (4) for its start (KIP-290).
    *
+   * Type int8, versions 1+, default 3.
    * See {@linkcode DeleteAclsResponseMatchingAcl.patternType}.
    */
   patternType?: number | undefined;
@@ -520,6 +533,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` stands for all
    * users.
    *
+   * Type string, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.principal}.
    */
   principal: string;
@@ -527,6 +541,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
    * CIDR range.
    *
+   * Type string, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.host}.
    */
   host: string;
@@ -534,6 +549,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * The `AclOperation` that is allowed or denied, such as `READ` (3) or `WRITE` (4). `ALL` (2)
    * covers every operation.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.operation}.
    */
   operation: number;
@@ -541,6 +557,7 @@ export interface DeleteAclsResponseMatchingAclInit {
    * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
    * is denied.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DeleteAclsResponseMatchingAcl.permissionType}.
    */
   permissionType: number;
@@ -589,6 +606,7 @@ export interface DeleteAclsResponseFilterResultInit {
    * 0 if the filter was applied, even if it matched nothing. Errors include
    * CLUSTER_AUTHORIZATION_FAILED (31), SECURITY_DISABLED (54) and INVALID_REQUEST (42).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteAclsResponseFilterResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -596,6 +614,7 @@ export interface DeleteAclsResponseFilterResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DeleteAclsResponseFilterResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -603,6 +622,7 @@ export interface DeleteAclsResponseFilterResultInit {
    * The ACLs that this filter selected for deletion, each with its own result. It is empty if none
    * matched or the filter failed.
    *
+   * Type []DeleteAclsMatchingAcl, versions 0+.
    * See {@linkcode DeleteAclsResponseFilterResult.matchingAcls}.
    */
   matchingAcls: readonly DeleteAclsResponseMatchingAclInit[];
@@ -654,6 +674,7 @@ export interface DeleteAclsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteAclsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -661,6 +682,7 @@ export interface DeleteAclsResponseInit {
    * One result for each entry of `filters`, in the same order. Only its position identifies the
    * filter.
    *
+   * Type []DeleteAclsFilterResult, versions 0+.
    * See {@linkcode DeleteAclsResponse.filterResults}.
    */
   filterResults: readonly DeleteAclsResponseFilterResultInit[];

@@ -125,6 +125,7 @@ export interface DeleteGroupsRequestInit {
    * The IDs of the groups to delete. Any group that has a different coordinator fails with
    * NOT_COORDINATOR (16), and duplicates are ignored.
    *
+   * Type []string, versions 0+, entity type groupId.
    * See {@linkcode DeleteGroupsRequest.groupsNames}.
    */
   groupsNames: readonly string[];
@@ -247,6 +248,7 @@ export interface DeleteGroupsResponseDeletableGroupResultInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode DeleteGroupsResponseDeletableGroupResult.groupId}.
    */
   groupId: string;
@@ -255,6 +257,7 @@ export interface DeleteGroupsResponseDeletableGroupResultInit {
    * NOT_COORDINATOR (16) and, from version 3, GROUP_DELETION_FAILED (134) if a streams group's
    * topology description could not be deleted (KIP-1331).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -262,6 +265,7 @@ export interface DeleteGroupsResponseDeletableGroupResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 3+, nullable in 3+, default null, ignorable.
    * See {@linkcode DeleteGroupsResponseDeletableGroupResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -313,6 +317,7 @@ export interface DeleteGroupsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteGroupsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -320,6 +325,7 @@ export interface DeleteGroupsResponseInit {
    * One entry for each distinct requested group, including those that failed, and not necessarily
    * in the order of the request.
    *
+   * Type []DeletableGroupResult, versions 0+.
    * See {@linkcode DeleteGroupsResponse.results}.
    */
   results: readonly DeleteGroupsResponseDeletableGroupResultInit[];

@@ -122,6 +122,7 @@ export interface DeleteRecordsRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteRecordsRequestPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -129,6 +130,7 @@ export interface DeleteRecordsRequestPartitionInit {
    * The first offset to keep, or -1 to delete everything below the high watermark. An offset above
    * the high watermark fails with OFFSET_OUT_OF_RANGE (1).
    *
+   * Type int64, versions 0+.
    * See {@linkcode DeleteRecordsRequestPartition.offset}.
    */
   offset: bigint;
@@ -169,12 +171,14 @@ export interface DeleteRecordsRequestTopicInit {
    * `cleanup.policy` is only `compact`, and with INVALID_TOPIC_EXCEPTION (17) if it is an internal
    * topic.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DeleteRecordsRequestTopic.name}.
    */
   name: string;
   /**
    * The new start of each partition's log. The receiving broker must be the leader of each.
    *
+   * Type []DeleteRecordsPartition, versions 0+.
    * See {@linkcode DeleteRecordsRequestTopic.partitions}.
    */
   partitions: readonly DeleteRecordsRequestPartitionInit[];
@@ -226,6 +230,7 @@ export interface DeleteRecordsRequestInit {
    * The partitions to delete records from, grouped by topic. Each partition succeeds or fails
    * independently.
    *
+   * Type []DeleteRecordsTopic, versions 0+.
    * See {@linkcode DeleteRecordsRequest.topics}.
    */
   topics: readonly DeleteRecordsRequestTopicInit[];
@@ -233,6 +238,7 @@ export interface DeleteRecordsRequestInit {
    * How long the leader waits for all live replicas to advance their log start offsets, in
    * milliseconds. It then returns REQUEST_TIMED_OUT (7), but the deletion is not undone.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteRecordsRequest.timeoutMs}. Default: 60000.
    */
   timeoutMs?: number | undefined;
@@ -450,6 +456,7 @@ export interface DeleteRecordsResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteRecordsResponsePartitionResult.partitionIndex}.
    */
   partitionIndex: number;
@@ -457,6 +464,7 @@ export interface DeleteRecordsResponsePartitionResultInit {
    * The smallest log start offset among the partition's live replicas, below which none of them
    * serves records. It is -1 if the deletion was rejected.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DeleteRecordsResponsePartitionResult.lowWatermark}.
    */
   lowWatermark: bigint;
@@ -465,6 +473,7 @@ export interface DeleteRecordsResponsePartitionResultInit {
    * REQUEST_TIMED_OUT (7), TOPIC_AUTHORIZATION_FAILED (29), and POLICY_VIOLATION (44) for a
    * compacted topic.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteRecordsResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -503,12 +512,14 @@ export interface DeleteRecordsResponseTopicResultInit {
    * The topic as it was named in the request. Match results to the request by this name, and not by
    * position.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DeleteRecordsResponseTopicResult.name}.
    */
   name: string;
   /**
    * The outcome for each requested partition of this topic, including those that failed.
    *
+   * Type []DeleteRecordsPartitionResult, versions 0+.
    * See {@linkcode DeleteRecordsResponseTopicResult.partitions}.
    */
   partitions: readonly DeleteRecordsResponsePartitionResultInit[];
@@ -562,6 +573,7 @@ export interface DeleteRecordsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteRecordsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -569,6 +581,7 @@ export interface DeleteRecordsResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []DeleteRecordsTopicResult, versions 0+.
    * See {@linkcode DeleteRecordsResponse.topics}.
    */
   topics: readonly DeleteRecordsResponseTopicResultInit[];

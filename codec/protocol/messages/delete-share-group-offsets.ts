@@ -132,6 +132,7 @@ export interface DeleteShareGroupOffsetsRequestTopicInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DeleteShareGroupOffsetsRequestTopic.topicName}.
    */
   topicName: string;
@@ -183,6 +184,7 @@ export interface DeleteShareGroupOffsetsRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode DeleteShareGroupOffsetsRequest.groupId}.
    */
   groupId: string;
@@ -190,6 +192,7 @@ export interface DeleteShareGroupOffsetsRequestInit {
    * The topics whose state to delete, in all of their partitions. Single partitions cannot be
    * selected.
    *
+   * Type []DeleteShareGroupOffsetsRequestTopic, versions 0+.
    * See {@linkcode DeleteShareGroupOffsetsRequest.topics}.
    */
   topics: readonly DeleteShareGroupOffsetsRequestTopicInit[];
@@ -362,6 +365,7 @@ export interface DeleteShareGroupOffsetsResponseTopicInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicName}.
    */
   topicName: string;
@@ -369,6 +373,7 @@ export interface DeleteShareGroupOffsetsResponseTopicInit {
    * The UUID of the topic whose state was deleted (KIP-516). It can be the zero UUID if the topic
    * has an error.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode DeleteShareGroupOffsetsResponseTopic.topicId}.
    */
   topicId: string;
@@ -376,6 +381,7 @@ export interface DeleteShareGroupOffsetsResponseTopicInit {
    * 0 if the offsets were deleted. Errors include TOPIC_AUTHORIZATION_FAILED (29), and
    * UNKNOWN_TOPIC_OR_PARTITION (3) if the topic does not exist or the group has no state for it.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorCode}.
    */
   errorCode?: number | undefined;
@@ -383,6 +389,7 @@ export interface DeleteShareGroupOffsetsResponseTopicInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DeleteShareGroupOffsetsResponseTopic.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -456,6 +463,7 @@ export interface DeleteShareGroupOffsetsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteShareGroupOffsetsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -463,6 +471,7 @@ export interface DeleteShareGroupOffsetsResponseInit {
    * An error that applies to the whole request, or 0. Errors include NOT_COORDINATOR (16),
    * GROUP_AUTHORIZATION_FAILED (30), NON_EMPTY_GROUP (68) and GROUP_ID_NOT_FOUND (69).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteShareGroupOffsetsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -470,6 +479,7 @@ export interface DeleteShareGroupOffsetsResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DeleteShareGroupOffsetsResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -477,6 +487,7 @@ export interface DeleteShareGroupOffsetsResponseInit {
    * The outcome for each topic, including those that failed, in no particular order. It is empty if
    * the whole request failed.
    *
+   * Type []DeleteShareGroupOffsetsResponseTopic, versions 0+.
    * See {@linkcode DeleteShareGroupOffsetsResponse.responses}.
    */
   responses: readonly DeleteShareGroupOffsetsResponseTopicInit[];

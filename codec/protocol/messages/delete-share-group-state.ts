@@ -131,6 +131,7 @@ export interface DeleteShareGroupStateRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteShareGroupStateRequestPartitionData.partition}.
    */
   partition: number;
@@ -170,6 +171,7 @@ export interface DeleteShareGroupStateRequestDeleteStateDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode DeleteShareGroupStateRequestDeleteStateData.topicId}.
    */
   topicId: string;
@@ -177,6 +179,7 @@ export interface DeleteShareGroupStateRequestDeleteStateDataInit {
    * The partitions of this topic whose start offset and record states to delete. The records
    * themselves are not affected.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode DeleteShareGroupStateRequestDeleteStateData.partitions}.
    */
   partitions: readonly DeleteShareGroupStateRequestPartitionDataInit[];
@@ -228,6 +231,7 @@ export interface DeleteShareGroupStateRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode DeleteShareGroupStateRequest.groupId}.
    */
   groupId: string;
@@ -235,6 +239,7 @@ export interface DeleteShareGroupStateRequestInit {
    * The partitions whose state to delete, grouped by topic ID. The receiver must be the share
    * coordinator of each one.
    *
+   * Type []DeleteStateData, versions 0+.
    * See {@linkcode DeleteShareGroupStateRequest.topics}.
    */
   topics: readonly DeleteShareGroupStateRequestDeleteStateDataInit[];
@@ -441,6 +446,7 @@ export interface DeleteShareGroupStateResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteShareGroupStateResponsePartitionResult.partition}.
    */
   partition: number;
@@ -448,6 +454,7 @@ export interface DeleteShareGroupStateResponsePartitionResultInit {
    * 0 if the state was deleted or there was none. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
    * NOT_COORDINATOR (16) and CLUSTER_AUTHORIZATION_FAILED (31).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -455,6 +462,7 @@ export interface DeleteShareGroupStateResponsePartitionResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DeleteShareGroupStateResponsePartitionResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -493,12 +501,14 @@ export interface DeleteShareGroupStateResponseDeleteStateResultInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.topicId}.
    */
   topicId: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []PartitionResult, versions 0+.
    * See {@linkcode DeleteShareGroupStateResponseDeleteStateResult.partitions}.
    */
   partitions: readonly DeleteShareGroupStateResponsePartitionResultInit[];
@@ -541,6 +551,7 @@ export interface DeleteShareGroupStateResponseInit {
    * The outcome for each requested topic. It is empty if the request had an empty group ID, no
    * topics, or a topic without partitions.
    *
+   * Type []DeleteStateResult, versions 0+.
    * See {@linkcode DeleteShareGroupStateResponse.results}.
    */
   results: readonly DeleteShareGroupStateResponseDeleteStateResultInit[];

@@ -132,6 +132,7 @@ export interface DeleteTopicsRequestDeleteTopicStateInit {
   /**
    * Selects the topic by name. Use null to select it by `topicId`.
    *
+   * Type string, versions 6+, nullable in 6+, default null, entity type topicName.
    * See {@linkcode DeleteTopicsRequestDeleteTopicState.name}.
    */
   name?: string | null | undefined;
@@ -139,6 +140,7 @@ export interface DeleteTopicsRequestDeleteTopicStateInit {
    * Selects the topic by ID, which cannot match a newer topic of the same name. Use the zero UUID
    * to select it by `name`.
    *
+   * Type uuid, versions 6+.
    * See {@linkcode DeleteTopicsRequestDeleteTopicState.topicId}. Default: "AAAAAAAAAAAAAAAAAAAAAA".
    */
   topicId?: string | undefined;
@@ -200,12 +202,14 @@ export interface DeleteTopicsRequestInit {
    * The topics to delete, each selected by either name or ID. An entry with both or neither fails
    * with INVALID_REQUEST (42).
    *
+   * Type []DeleteTopicState, versions 6+.
    * See {@linkcode DeleteTopicsRequest.topics}.
    */
   topics?: readonly DeleteTopicsRequestDeleteTopicStateInit[] | undefined;
   /**
    * The topics to delete, as exact names and not patterns. From version 6, `topics` replaces it.
    *
+   * Type []string, versions 0-5, ignorable, entity type topicName.
    * See {@linkcode DeleteTopicsRequest.topicNames}.
    */
   topicNames?: readonly string[] | undefined;
@@ -213,6 +217,7 @@ export interface DeleteTopicsRequestInit {
    * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7). A
    * topic can still be deleted after a timeout.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DeleteTopicsRequest.timeoutMs}. Default: 60000.
    */
   timeoutMs?: number | undefined;
@@ -406,6 +411,7 @@ export interface DeleteTopicsResponseDeletableTopicResultInit {
    * The topic that this result belongs to. It can be null if the topic was selected by ID and was
    * not deleted, for example because it is unknown or the client may not describe it.
    *
+   * Type string, versions 0+, nullable in 6+, entity type topicName.
    * See {@linkcode DeleteTopicsResponseDeletableTopicResult.name}.
    */
   name: string | null;
@@ -413,6 +419,7 @@ export interface DeleteTopicsResponseDeletableTopicResultInit {
    * The ID of the topic that this result belongs to. It can be the zero UUID if the topic was
    * selected by name, especially after an error.
    *
+   * Type uuid, versions 6+, ignorable.
    * See {@linkcode DeleteTopicsResponseDeletableTopicResult.topicId}.
    */
   topicId?: string | undefined;
@@ -420,6 +427,7 @@ export interface DeleteTopicsResponseDeletableTopicResultInit {
    * 0 if the topic was deleted. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
    * TOPIC_AUTHORIZATION_FAILED (29), TOPIC_DELETION_DISABLED (73) and UNKNOWN_TOPIC_ID (100).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -427,6 +435,7 @@ export interface DeleteTopicsResponseDeletableTopicResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode DeleteTopicsResponseDeletableTopicResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -480,6 +489,7 @@ export interface DeleteTopicsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode DeleteTopicsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -487,6 +497,7 @@ export interface DeleteTopicsResponseInit {
    * One entry for each topic, including those that failed. A KRaft controller shuffles them, so
    * match them by name or ID.
    *
+   * Type []DeletableTopicResult, versions 0+.
    * See {@linkcode DeleteTopicsResponse.responses}.
    */
   responses: readonly DeleteTopicsResponseDeletableTopicResultInit[];

@@ -185,6 +185,7 @@ export interface DescribeAclsRequestInit {
    * Matches ACLs on one `AclResourceType`: 2 topic, 3 group, 4 cluster, 5 transactional ID, 6
    * delegation token or, from version 3, 7 user. `ANY` (1) matches all types.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeAclsRequest.resourceTypeFilter}.
    */
   resourceTypeFilter: number;
@@ -192,6 +193,7 @@ export interface DescribeAclsRequestInit {
    * The resource name to match, compared as `patternTypeFilter` specifies, or null for all names.
    * `*` is not a wildcard here: it matches the ACLs that are stored with that name.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeAclsRequest.resourceNameFilter}. Default: null.
    */
   resourceNameFilter?: string | null | undefined;
@@ -200,6 +202,7 @@ export interface DescribeAclsRequestInit {
    * given name, and `ANY` (1) those of both types. `MATCH` (2) matches every ACL that applies to
    * the name, including prefixed and wildcard ACLs.
    *
+   * Type int8, versions 1+, default 3.
    * See {@linkcode DescribeAclsRequest.patternTypeFilter}.
    */
   patternTypeFilter?: number | undefined;
@@ -207,6 +210,7 @@ export interface DescribeAclsRequestInit {
    * Matches ACLs with exactly this principal, such as `User:alice`, or null for all principals. A
    * filter for one user does not match ACLs for `User:*`.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeAclsRequest.principalFilter}. Default: null.
    */
   principalFilter?: string | null | undefined;
@@ -214,6 +218,7 @@ export interface DescribeAclsRequestInit {
    * Matches ACLs whose host is exactly this string, or null for all hosts. `*` matches only the
    * ACLs that are stored with the wildcard host.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeAclsRequest.hostFilter}. Default: null.
    */
   hostFilter?: string | null | undefined;
@@ -221,6 +226,7 @@ export interface DescribeAclsRequestInit {
    * Matches ACLs with exactly this `AclOperation`. `ANY` (1) matches every operation, whereas `ALL`
    * (2) matches only ACLs that were created with `ALL`.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeAclsRequest.operation}.
    */
   operation: number;
@@ -228,6 +234,7 @@ export interface DescribeAclsRequestInit {
    * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3) to match only that kind of ACL, or `ANY` (1)
    * to match both.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeAclsRequest.permissionType}.
    */
   permissionType: number;
@@ -387,6 +394,7 @@ export interface DescribeAclsResponseAclDescriptionInit {
    * Whom the ACL applies to, as a type and a name, such as `User:alice`. `User:*` stands for all
    * users.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeAclsResponseAclDescription.principal}.
    */
   principal: string;
@@ -394,6 +402,7 @@ export interface DescribeAclsResponseAclDescriptionInit {
    * The clients that the ACL applies to: an IP address, `*` for all addresses or, from Kafka 4.4, a
    * CIDR range.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeAclsResponseAclDescription.host}.
    */
   host: string;
@@ -401,6 +410,7 @@ export interface DescribeAclsResponseAclDescriptionInit {
    * The `AclOperation` that is allowed or denied, such as `READ` (3) or `WRITE` (4). `ALL` (2)
    * covers every operation.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeAclsResponseAclDescription.operation}.
    */
   operation: number;
@@ -408,6 +418,7 @@ export interface DescribeAclsResponseAclDescriptionInit {
    * An `AclPermissionType`: `DENY` (2) or `ALLOW` (3). If ACLs of both kinds apply to a request, it
    * is denied.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeAclsResponseAclDescription.permissionType}.
    */
   permissionType: number;
@@ -465,6 +476,7 @@ export interface DescribeAclsResponseResourceInit {
    * The kind of resource that is protected, as an `AclResourceType`: 2 topic, 3 group, 4 cluster, 5
    * transactional ID, 6 delegation token or, from version 3, 7 user.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeAclsResponseResource.resourceType}.
    */
   resourceType: number;
@@ -472,6 +484,7 @@ export interface DescribeAclsResponseResourceInit {
    * The name of the resource, or a prefix of names, depending on `patternType`. The literal name
    * `*` stands for all resources of the type, and the cluster is named `kafka-cluster`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeAclsResponseResource.resourceName}.
    */
   resourceName: string;
@@ -479,6 +492,7 @@ export interface DescribeAclsResponseResourceInit {
    * How `resourceName` is compared, as an `AclPatternType`: `LITERAL` (3) for the whole name or
    * `PREFIXED` (4) for its start (KIP-290).
    *
+   * Type int8, versions 1+, default 3.
    * See {@linkcode DescribeAclsResponseResource.patternType}.
    */
   patternType?: number | undefined;
@@ -486,6 +500,7 @@ export interface DescribeAclsResponseResourceInit {
    * The ACLs of this resource pattern that match the filter. The pattern can have others that are
    * not listed.
    *
+   * Type []AclDescription, versions 0+.
    * See {@linkcode DescribeAclsResponseResource.acls}.
    */
   acls: readonly DescribeAclsResponseAclDescriptionInit[];
@@ -555,6 +570,7 @@ export interface DescribeAclsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeAclsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -562,6 +578,7 @@ export interface DescribeAclsResponseInit {
    * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31), and
    * SECURITY_DISABLED (54) if `authorizer.class.name` is not set.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeAclsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -569,6 +586,7 @@ export interface DescribeAclsResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeAclsResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -576,6 +594,7 @@ export interface DescribeAclsResponseInit {
    * One entry for each combination of resource type, name and pattern type that has a matching ACL,
    * in no particular order.
    *
+   * Type []DescribeAclsResource, versions 0+.
    * See {@linkcode DescribeAclsResponse.resources}.
    */
   resources: readonly DescribeAclsResponseResourceInit[];

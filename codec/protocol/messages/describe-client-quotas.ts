@@ -156,6 +156,7 @@ export interface DescribeClientQuotasRequestComponentDataInit {
    * The part of the entity to test: `user`, `client-id` or `ip`. Combining `ip` with either of the
    * others fails with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeClientQuotasRequestComponentData.entityType}.
    */
   entityType: string;
@@ -163,6 +164,7 @@ export interface DescribeClientQuotasRequestComponentDataInit {
    * Which names of this type match: 0 for exactly the name in `match`, 1 for only the default
    * entity, or 2 for any name, including the default.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeClientQuotasRequestComponentData.matchType}.
    */
   matchType: number;
@@ -170,6 +172,7 @@ export interface DescribeClientQuotasRequestComponentDataInit {
    * The user name, client ID or IP address to look for if `matchType` is 0. It must be null for the
    * other match types.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeClientQuotasRequestComponentData.match}. Default: null.
    */
   match?: string | null | undefined;
@@ -221,6 +224,7 @@ export interface DescribeClientQuotasRequestInit {
    * The conditions that an entity must all meet, with at most one for each entity type. An empty
    * list matches all entities unless `strict` is true.
    *
+   * Type []ComponentData, versions 0+.
    * See {@linkcode DescribeClientQuotasRequest.components}. Default: empty.
    */
   components?: readonly DescribeClientQuotasRequestComponentDataInit[] | undefined;
@@ -228,6 +232,7 @@ export interface DescribeClientQuotasRequestInit {
    * Set this to true to match only entities that have no parts besides those in `components`. If it
    * is false, a filter on a user also matches that user combined with any client ID.
    *
+   * Type bool, versions 0+.
    * See {@linkcode DescribeClientQuotasRequest.strict}. Default: false.
    */
   strict?: boolean | undefined;
@@ -407,6 +412,7 @@ export interface DescribeClientQuotasResponseEntityDataInit {
   /**
    * What `entityName` refers to: `user`, `client-id` or `ip`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeClientQuotasResponseEntityData.entityType}.
    */
   entityType: string;
@@ -414,6 +420,7 @@ export interface DescribeClientQuotasResponseEntityDataInit {
    * The user name, client ID or IP address. Null is the default entity, whose quotas apply where no
    * more specific one is set.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeClientQuotasResponseEntityData.entityName}.
    */
   entityName: string | null;
@@ -453,6 +460,7 @@ export interface DescribeClientQuotasResponseValueDataInit {
    * The kind of quota: `producer_byte_rate`, `consumer_byte_rate`, `request_percentage`,
    * `controller_mutation_rate` or, for an IP address, `connection_creation_rate`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeClientQuotasResponseValueData.key}.
    */
   key: string;
@@ -460,6 +468,7 @@ export interface DescribeClientQuotasResponseValueDataInit {
    * The limit, which each broker enforces separately. Depending on `key`, it is in bytes, partition
    * mutations or connections per second, or a percentage of one thread's time.
    *
+   * Type float64, versions 0+.
    * See {@linkcode DescribeClientQuotasResponseValueData.value}.
    */
   value: number;
@@ -499,6 +508,7 @@ export interface DescribeClientQuotasResponseEntryDataInit {
    * Whom the quotas apply to: one part for a user, a client ID or an IP address, or two for a user
    * combined with a client ID.
    *
+   * Type []EntityData, versions 0+.
    * See {@linkcode DescribeClientQuotasResponseEntryData.entity}.
    */
   entity: readonly DescribeClientQuotasResponseEntityDataInit[];
@@ -506,6 +516,7 @@ export interface DescribeClientQuotasResponseEntryDataInit {
    * The quotas that are set directly on this entity. Those that it inherits from a default are not
    * included.
    *
+   * Type []ValueData, versions 0+.
    * See {@linkcode DescribeClientQuotasResponseEntryData.values}.
    */
   values: readonly DescribeClientQuotasResponseValueDataInit[];
@@ -575,6 +586,7 @@ export interface DescribeClientQuotasResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeClientQuotasResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -582,6 +594,7 @@ export interface DescribeClientQuotasResponseInit {
    * 0 on success, even if nothing matched. Errors include CLUSTER_AUTHORIZATION_FAILED (31),
    * INVALID_REQUEST (42), and UNSUPPORTED_VERSION (35) for an unknown entity type.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeClientQuotasResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -589,6 +602,7 @@ export interface DescribeClientQuotasResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeClientQuotasResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -596,6 +610,7 @@ export interface DescribeClientQuotasResponseInit {
    * One entry for each matching entity that has a quota, in no particular order. It is null on an
    * error.
    *
+   * Type []EntryData, versions 0+, nullable in 0+.
    * See {@linkcode DescribeClientQuotasResponse.entries}.
    */
   entries: readonly DescribeClientQuotasResponseEntryDataInit[] | null;

@@ -167,6 +167,7 @@ export interface DescribeClusterRequestInit {
    * Set this to true to receive `clusterAuthorizedOperations`. Otherwise that field of the response
    * is -2147483648.
    *
+   * Type bool, versions 0+.
    * See {@linkcode DescribeClusterRequest.includeClusterAuthorizedOperations}. Default: false.
    */
   includeClusterAuthorizedOperations?: boolean | undefined;
@@ -174,6 +175,7 @@ export interface DescribeClusterRequestInit {
    * Which nodes to list: 1 for brokers or 2 for controllers. A listener of the other kind returns
    * MISMATCHED_ENDPOINT_TYPE (114).
    *
+   * Type int8, versions 1+, default 1.
    * See {@linkcode DescribeClusterRequest.endpointType}.
    */
   endpointType?: number | undefined;
@@ -181,6 +183,7 @@ export interface DescribeClusterRequestInit {
    * Set this to true to also list brokers that are registered but fenced, and therefore out of
    * service.
    *
+   * Type bool, versions 2+.
    * See {@linkcode DescribeClusterRequest.includeFencedBrokers}.
    */
   includeFencedBrokers?: boolean | undefined;
@@ -351,24 +354,28 @@ export interface DescribeClusterResponseBrokerInit {
   /**
    * The node ID of the broker, or of the controller if `endpointType` is 2.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode DescribeClusterResponseBroker.brokerId}.
    */
   brokerId: number;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeClusterResponseBroker.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeClusterResponseBroker.port}.
    */
   port: number;
   /**
    * The broker's `broker.rack` setting. It is null if that is not set, and for controllers.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeClusterResponseBroker.rack}.
    */
   rack?: string | null | undefined;
@@ -376,6 +383,7 @@ export interface DescribeClusterResponseBrokerInit {
    * Whether the broker is registered but out of service. Such brokers are listed only if the
    * request sets `includeFencedBrokers`.
    *
+   * Type bool, versions 2+.
    * See {@linkcode DescribeClusterResponseBroker.isFenced}.
    */
   isFenced?: boolean | undefined;
@@ -383,6 +391,7 @@ export interface DescribeClusterResponseBrokerInit {
    * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
    * such as the canaries of a rollout (KIP-1095).
    *
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null, ignorable.
    * See {@linkcode DescribeClusterResponseBroker.pod}.
    *
    * @experimental
@@ -488,6 +497,7 @@ export interface DescribeClusterResponseInit {
    * The delay that a quota imposes on the client, in milliseconds, or 0 for none. Kafka's Java
    * client does not wait for it in this API.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeClusterResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -495,24 +505,28 @@ export interface DescribeClusterResponseInit {
    * 0 on success. Errors include MISMATCHED_ENDPOINT_TYPE (114) if the listener serves the other
    * kind of node, and UNSUPPORTED_ENDPOINT_TYPE (115).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeClusterResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * A human-readable explanation of `errorCode`, or null if there is none.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeClusterResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * Which nodes `brokers` lists: 1 for brokers or 2 for controllers. It is always 1 on an error.
    *
+   * Type int8, versions 1+, default 1.
    * See {@linkcode DescribeClusterResponse.endpointType}.
    */
   endpointType?: number | undefined;
   /**
    * Identifies the cluster that responded. It is empty on an error.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeClusterResponse.clusterId}.
    */
   clusterId: string;
@@ -520,6 +534,7 @@ export interface DescribeClusterResponseInit {
    * The node ID of the active controller if `endpointType` is 2, and otherwise of any live broker.
    * It is -1 if no such node is known.
    *
+   * Type int32, versions 0+, default -1, entity type brokerId.
    * See {@linkcode DescribeClusterResponse.controllerId}.
    */
   controllerId?: number | undefined;
@@ -527,6 +542,7 @@ export interface DescribeClusterResponseInit {
    * The brokers or the controllers, depending on `endpointType`, with their addresses for the
    * listener that received the request. Brokers that lack that listener are left out.
    *
+   * Type []DescribeClusterBroker, versions 0+.
    * See {@linkcode DescribeClusterResponse.brokers}.
    */
   brokers: readonly DescribeClusterResponseBrokerInit[];
@@ -535,6 +551,7 @@ export interface DescribeClusterResponseInit {
    * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested
    * or there is an error.
    *
+   * Type int32, versions 0+, default -2147483648.
    * See {@linkcode DescribeClusterResponse.clusterAuthorizedOperations}.
    */
   clusterAuthorizedOperations?: number | undefined;

@@ -153,6 +153,7 @@ export interface DescribeConfigsRequestResourceInit {
    * The kind of resource to describe: 2 for a topic, 4 for a broker, 8 for a broker's loggers, 16
    * for a client metrics subscription or 32 for a group.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeConfigsRequestResource.resourceType}.
    */
   resourceType: number;
@@ -161,6 +162,7 @@ export interface DescribeConfigsRequestResourceInit {
    * be that of the receiving broker. For resource type 4, an empty string selects the dynamic
    * defaults of all brokers.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeConfigsRequestResource.resourceName}.
    */
   resourceName: string;
@@ -168,6 +170,7 @@ export interface DescribeConfigsRequestResourceInit {
    * The names of the settings to return. Null or an empty list returns all settings. Unknown names
    * are ignored.
    *
+   * Type []string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeConfigsRequestResource.configurationKeys}. Default: null.
    */
   configurationKeys?: readonly string[] | null | undefined;
@@ -224,18 +227,21 @@ export interface DescribeConfigsRequestInit {
   /**
    * The resources to return settings for. An empty list produces an empty response.
    *
+   * Type []DescribeConfigsResource, versions 0+.
    * See {@linkcode DescribeConfigsRequest.resources}.
    */
   resources: readonly DescribeConfigsRequestResourceInit[];
   /**
    * Set this to true to receive the `synonyms` of each setting. Otherwise those lists are empty.
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode DescribeConfigsRequest.includeSynonyms}.
    */
   includeSynonyms?: boolean | undefined;
   /**
    * Set this to true to receive the help text of each setting. This makes the response much larger.
    *
+   * Type bool, versions 3+, default false.
    * See {@linkcode DescribeConfigsRequest.includeDocumentation}.
    */
   includeDocumentation?: boolean | undefined;
@@ -442,6 +448,7 @@ export interface DescribeConfigsResponseSynonymInit {
    * The key of the setting in this source. It can differ from the requested key, for example
    * `log.retention.ms` for `retention.ms`.
    *
+   * Type string, versions 1+.
    * See {@linkcode DescribeConfigsResponseSynonym.name}.
    */
   name: string;
@@ -449,12 +456,14 @@ export interface DescribeConfigsResponseSynonymInit {
    * The value in this source, as a string. It is null if there is no value or the setting is
    * sensitive.
    *
+   * Type string, versions 1+, nullable in 0+, secret.
    * See {@linkcode DescribeConfigsResponseSynonym.value}.
    */
   value: string | null;
   /**
    * Where this value comes from, with the same codes as `configSource`.
    *
+   * Type int8, versions 1+.
    * See {@linkcode DescribeConfigsResponseSynonym.source}.
    */
   source: number;
@@ -554,6 +563,7 @@ export interface DescribeConfigsResponseResourceResultInit {
   /**
    * The key of the setting, such as `retention.ms`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeConfigsResponseResourceResult.name}.
    */
   name: string;
@@ -561,12 +571,14 @@ export interface DescribeConfigsResponseResourceResultInit {
    * The value in effect, as a string. It is null if the setting has no value or `isSensitive` is
    * true.
    *
+   * Type string, versions 0+, nullable in 0+, secret.
    * See {@linkcode DescribeConfigsResponseResourceResult.value}.
    */
   value: string | null;
   /**
    * Whether the setting is fixed for as long as the broker runs.
    *
+   * Type bool, versions 0+.
    * See {@linkcode DescribeConfigsResponseResourceResult.readOnly}.
    */
   readOnly: boolean;
@@ -574,6 +586,7 @@ export interface DescribeConfigsResponseResourceResultInit {
    * Whether the setting has its default value because none was configured. From version 1,
    * `configSource` replaces this field.
    *
+   * Type bool, versions 0.
    * See {@linkcode DescribeConfigsResponseResourceResult.isDefault}.
    */
   isDefault?: boolean | undefined;
@@ -581,6 +594,7 @@ export interface DescribeConfigsResponseResourceResultInit {
    * Where the value comes from, such as 1 for the topic's configuration, 4 for the broker's
    * properties file or 5 for the built-in default. It is -1 in version 0.
    *
+   * Type int8, versions 1+, default -1, ignorable.
    * See {@linkcode DescribeConfigsResponseResourceResult.configSource}.
    */
   configSource?: number | undefined;
@@ -588,6 +602,7 @@ export interface DescribeConfigsResponseResourceResultInit {
    * Whether the broker withholds the value, as it does for passwords and for any setting whose type
    * it does not know, such as that of a plugin.
    *
+   * Type bool, versions 0+.
    * See {@linkcode DescribeConfigsResponseResourceResult.isSensitive}.
    */
   isSensitive: boolean;
@@ -595,6 +610,7 @@ export interface DescribeConfigsResponseResourceResultInit {
    * The setting's value in each source that defines it, highest precedence first. It is empty
    * unless the request sets `includeSynonyms`.
    *
+   * Type []DescribeConfigsSynonym, versions 1+, ignorable.
    * See {@linkcode DescribeConfigsResponseResourceResult.synonyms}.
    */
   synonyms?: readonly DescribeConfigsResponseSynonymInit[] | undefined;
@@ -602,6 +618,7 @@ export interface DescribeConfigsResponseResourceResultInit {
    * How to interpret `value`: 1 boolean, 2 string, 3 int, 4 short, 5 long, 6 double, 7 list, 8
    * class or 9 password.
    *
+   * Type int8, versions 3+, default 0, ignorable.
    * See {@linkcode DescribeConfigsResponseResourceResult.configType}.
    */
   configType?: number | undefined;
@@ -609,6 +626,7 @@ export interface DescribeConfigsResponseResourceResultInit {
    * The help text of the setting, which may contain HTML. It is null or empty if it was not
    * requested or does not exist.
    *
+   * Type string, versions 3+, nullable in 0+, ignorable.
    * See {@linkcode DescribeConfigsResponseResourceResult.documentation}.
    */
   documentation?: string | null | undefined;
@@ -672,12 +690,14 @@ export interface DescribeConfigsResponseResultInit {
    * 0 if this resource was described. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), and
    * INVALID_REQUEST (42) for an invalid resource type or name.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeConfigsResponseResult.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * A human-readable explanation of `errorCode`. It is null or empty if there is none.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeConfigsResponseResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -685,18 +705,21 @@ export interface DescribeConfigsResponseResultInit {
    * The kind of resource, copied from the request: 2 for a topic, 4 for a broker, 8 for a broker's
    * loggers, 16 for a client metrics subscription or 32 for a group.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeConfigsResponseResult.resourceType}.
    */
   resourceType: number;
   /**
    * The name from the request. Together with `resourceType`, it identifies the resource.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeConfigsResponseResult.resourceName}.
    */
   resourceName: string;
   /**
    * The resource's settings with their current values. It is empty on an error.
    *
+   * Type []DescribeConfigsResourceResult, versions 0+.
    * See {@linkcode DescribeConfigsResponseResult.configs}.
    */
   configs: readonly DescribeConfigsResponseResourceResultInit[];
@@ -749,12 +772,14 @@ export interface DescribeConfigsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeConfigsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
   /**
    * One entry for each requested resource, including those that failed.
    *
+   * Type []DescribeConfigsResult, versions 0+.
    * See {@linkcode DescribeConfigsResponse.results}.
    */
   results: readonly DescribeConfigsResponseResultInit[];

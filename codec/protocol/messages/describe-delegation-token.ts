@@ -140,12 +140,14 @@ export interface DescribeDelegationTokenRequestOwnerInit {
   /**
    * The type of the principal to match, which is normally `User`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenRequestOwner.principalType}.
    */
   principalType: string;
   /**
    * The exact name of the principal to match, without the `User:` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenRequestOwner.principalName}.
    */
   principalName: string;
@@ -188,6 +190,7 @@ export interface DescribeDelegationTokenRequestInit {
    * Selects the tokens that any of these principals owns, requested or may renew. Null selects all
    * tokens that the client may see, and an empty list selects none.
    *
+   * Type []DescribeDelegationTokenOwner, versions 0+, nullable in 0+.
    * See {@linkcode DescribeDelegationTokenRequest.owners}. Default: null.
    */
   owners?: readonly DescribeDelegationTokenRequestOwnerInit[] | null | undefined;
@@ -362,12 +365,14 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewerI
   /**
    * The type of the renewer, which is always `User` because no other type is accepted.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationTokenRenewer.principalType}.
    */
   principalType: string;
   /**
    * The user name of the renewer, without the `User:` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationTokenRenewer.principalName}.
    */
   principalName: string;
@@ -475,6 +480,7 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
   /**
    * The type of the token's owner, which is normally `User`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalType}.
    */
   principalType: string;
@@ -482,6 +488,7 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * The name of the token's owner. A client that authenticates with the token acts as this
    * principal and is subject to its ACLs.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.principalName}.
    */
   principalName: string;
@@ -489,6 +496,7 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * The type of the principal that sent the CreateDelegationToken request, which is normally
    * `User`.
    *
+   * Type string, versions 3+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenRequesterPrincipalType}.
    */
   tokenRequesterPrincipalType?: string | undefined;
@@ -496,12 +504,14 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * The name of the principal that sent the CreateDelegationToken request. It differs from the
    * owner if the token was created for another user (KIP-373).
    *
+   * Type string, versions 3+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenRequesterPrincipalName}.
    */
   tokenRequesterPrincipalName?: string | undefined;
   /**
    * When the token was created, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.issueTimestamp}.
    */
   issueTimestamp: bigint;
@@ -509,12 +519,14 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * When the token expires unless it is renewed, in milliseconds since the Unix epoch.
    * RenewDelegationToken can move it as far as `maxTimestamp`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.expiryTimestamp}.
    */
   expiryTimestamp: bigint;
   /**
    * The time beyond which no renewal can extend the token, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.maxTimestamp}.
    */
   maxTimestamp: bigint;
@@ -522,6 +534,7 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * The public identifier of the token. It is the SCRAM user name when a client authenticates with
    * the token.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.tokenId}.
    */
   tokenId: string;
@@ -529,6 +542,7 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * The token's secret, computed from `tokenId` and `delegation.token.secret.key`. Its Base64 form
    * is the SCRAM password, and the bytes identify the token when it is renewed or expired.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.hmac}.
    */
   hmac: Uint8Array;
@@ -536,6 +550,7 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenInit {
    * The principals that were named at creation as allowed to renew or expire the token. The owner
    * may do so without being listed.
    *
+   * Type []DescribedDelegationTokenRenewer, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponseDescribedDelegationToken.renewers}.
    */
   renewers: readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewerInit[];
@@ -599,6 +614,7 @@ export interface DescribeDelegationTokenResponseInit {
    * set, and DELEGATION_TOKEN_REQUEST_NOT_ALLOWED (64) if the connection is anonymous or was
    * authenticated with a token.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -606,6 +622,7 @@ export interface DescribeDelegationTokenResponseInit {
    * The matching tokens, in no particular order. Those that the client may not see are left out
    * without an error.
    *
+   * Type []DescribedDelegationToken, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponse.tokens}.
    */
   tokens: readonly DescribeDelegationTokenResponseDescribedDelegationTokenInit[];
@@ -614,6 +631,7 @@ export interface DescribeDelegationTokenResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeDelegationTokenResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;

@@ -149,12 +149,14 @@ export interface DescribeGroupsRequestInit {
    * One group ID for each lookup. Each group requires DESCRIBE permission, and fails with
    * NOT_COORDINATOR (16) unless the receiving broker coordinates it.
    *
+   * Type []string, versions 0+, entity type groupId.
    * See {@linkcode DescribeGroupsRequest.groups}.
    */
   groups: readonly string[];
   /**
    * Set this to true to receive `authorizedOperations` for each group (KIP-430).
    *
+   * Type bool, versions 3+.
    * See {@linkcode DescribeGroupsRequest.includeAuthorizedOperations}.
    */
   includeAuthorizedOperations?: boolean | undefined;
@@ -326,6 +328,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
    * The ID that the coordinator generated when the member joined: its client ID or group instance
    * ID, followed by a UUID.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberId}.
    */
   memberId: string;
@@ -333,6 +336,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 4+, nullable in 4+, default null, ignorable.
    * See {@linkcode DescribeGroupsResponseDescribedGroupMember.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -340,6 +344,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
    * The member's `client.id` config, taken from the header of its JoinGroup request. It need not be
    * unique.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroupMember.clientId}.
    */
   clientId: string;
@@ -347,6 +352,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
    * The IP address from which the member connected, as the coordinator sees it, usually with a
    * leading slash, as in `/10.0.0.1`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroupMember.clientHost}.
    */
   clientHost: string;
@@ -354,6 +360,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
    * What the member sent in JoinGroup for the selected protocol: for a consumer, a version-prefixed
    * ConsumerProtocolSubscription. It is empty unless the group is `Stable`.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberMetadata}.
    */
   memberMetadata: Uint8Array;
@@ -361,6 +368,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberInit {
    * What the leader assigned to the member in SyncGroup: for a consumer, a version-prefixed
    * ConsumerProtocolAssignment. It is empty unless the group is `Stable`.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroupMember.memberAssignment}.
    */
   memberAssignment: Uint8Array;
@@ -453,6 +461,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * 0 on success. Errors include COORDINATOR_LOAD_IN_PROGRESS (14), NOT_COORDINATOR (16),
    * GROUP_AUTHORIZATION_FAILED (30) and, from version 6, GROUP_ID_NOT_FOUND (69).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.errorCode}.
    */
   errorCode?: number | undefined;
@@ -460,12 +469,14 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 6+, nullable in 6+, default null.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.groupId}.
    */
   groupId: string;
@@ -473,6 +484,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * `Empty` (no members), `PreparingRebalance` (waiting for joins), `CompletingRebalance` (waiting
    * for the assignment), `Stable`, or `Dead` (not found). It is an empty string after most errors.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.groupState}.
    */
   groupState: string;
@@ -480,6 +492,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * The kind of group, such as `consumer` or `connect`, which determines how to decode the members'
    * bytes. It is empty for a group that is only used to store offsets.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.protocolType}.
    */
   protocolType: string;
@@ -487,6 +500,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * Despite its name, the name of the selected protocol, such as the assignor `range`. It is empty
    * unless the group is `Stable`.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.protocolData}.
    */
   protocolData: string;
@@ -494,6 +508,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * The current members, in no particular order. During a rebalance, they are listed without their
    * metadata and assignments.
    *
+   * Type []DescribedGroupMember, versions 0+.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.members}.
    */
   members: readonly DescribeGroupsResponseDescribedGroupMemberInit[];
@@ -501,6 +516,7 @@ export interface DescribeGroupsResponseDescribedGroupInit {
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
    * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
+   * Type int32, versions 3+, default -2147483648.
    * See {@linkcode DescribeGroupsResponseDescribedGroup.authorizedOperations}.
    */
   authorizedOperations?: number | undefined;
@@ -554,6 +570,7 @@ export interface DescribeGroupsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode DescribeGroupsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -561,6 +578,7 @@ export interface DescribeGroupsResponseInit {
    * One entry for each requested group, including those that failed or do not exist. The order can
    * differ from that of the request.
    *
+   * Type []DescribedGroup, versions 0+.
    * See {@linkcode DescribeGroupsResponse.groups}.
    */
   groups: readonly DescribeGroupsResponseDescribedGroupInit[];

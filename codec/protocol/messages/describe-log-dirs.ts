@@ -139,6 +139,7 @@ export interface DescribeLogDirsRequestDescribableLogDirTopicInit {
    * The name of a topic to report. If the broker hosts none of its replicas, it is left out of the
    * response without an error.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.topic}.
    */
   topic: string;
@@ -146,6 +147,7 @@ export interface DescribeLogDirsRequestDescribableLogDirTopicInit {
    * The numbers of the partitions to report. Those that the broker does not host are ignored, and
    * an empty list selects none.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode DescribeLogDirsRequestDescribableLogDirTopic.partitions}.
    */
   partitions: readonly number[];
@@ -188,6 +190,7 @@ export interface DescribeLogDirsRequestInit {
    * The partitions to report, or null for all that the broker hosts. An empty list returns the
    * directories without any replicas.
    *
+   * Type []DescribableLogDirTopic, versions 0+, nullable in 0+.
    * See {@linkcode DescribeLogDirsRequest.topics}. Default: null.
    */
   topics?: readonly DescribeLogDirsRequestDescribableLogDirTopicInit[] | null | undefined;
@@ -371,6 +374,7 @@ export interface DescribeLogDirsResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeLogDirsResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -378,6 +382,7 @@ export interface DescribeLogDirsResponsePartitionInit {
    * The total size of the replica's local log segments, in bytes. Indexes and segments that exist
    * only in remote storage are not counted.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeLogDirsResponsePartition.partitionSize}.
    */
   partitionSize: bigint;
@@ -385,6 +390,7 @@ export interface DescribeLogDirsResponsePartitionInit {
    * How many offsets the end of this log is behind the high watermark or, if `isFutureKey` is true,
    * behind the end of the current log. It is -1 if the replica is not available.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeLogDirsResponsePartition.offsetLag}.
    */
   offsetLag: bigint;
@@ -392,6 +398,7 @@ export interface DescribeLogDirsResponsePartitionInit {
    * True for the temporary copy of a replica that is moving into this directory. Until the move
    * finishes, the partition is also listed under its old directory, with false.
    *
+   * Type bool, versions 0+.
    * See {@linkcode DescribeLogDirsResponsePartition.isFutureKey}.
    */
   isFutureKey: boolean;
@@ -429,6 +436,7 @@ export interface DescribeLogDirsResponseTopicInit {
   /**
    * The topic that these replicas belong to. A topic can appear under several directories.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeLogDirsResponseTopic.name}.
    */
   name: string;
@@ -436,6 +444,7 @@ export interface DescribeLogDirsResponseTopicInit {
    * One entry for each log in this directory. A replica that is being moved appears under both
    * directories, and `isFutureKey` distinguishes them.
    *
+   * Type []DescribeLogDirsPartition, versions 0+.
    * See {@linkcode DescribeLogDirsResponseTopic.partitions}.
    */
   partitions: readonly DescribeLogDirsResponsePartitionInit[];
@@ -510,12 +519,14 @@ export interface DescribeLogDirsResponseResultInit {
    * 0 if the directory is online, or KAFKA_STORAGE_ERROR (56) if it is offline, as after a disk
    * failure.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeLogDirsResponseResult.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The absolute path of the directory on the broker, in the form that AlterReplicaLogDirs accepts.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeLogDirsResponseResult.logDir}.
    */
   logDir: string;
@@ -523,6 +534,7 @@ export interface DescribeLogDirsResponseResultInit {
    * The requested replicas that are stored in this directory, grouped by topic. It is empty if the
    * directory has an error.
    *
+   * Type []DescribeLogDirsTopic, versions 0+.
    * See {@linkcode DescribeLogDirsResponseResult.topics}.
    */
   topics: readonly DescribeLogDirsResponseTopicInit[];
@@ -530,6 +542,7 @@ export interface DescribeLogDirsResponseResultInit {
    * The capacity of the file system that contains the directory, in bytes, or -1 on an error
    * (KIP-827). Directories on one file system report the same capacity.
    *
+   * Type int64, versions 4+, default -1, ignorable.
    * See {@linkcode DescribeLogDirsResponseResult.totalBytes}.
    */
   totalBytes?: bigint | undefined;
@@ -537,6 +550,7 @@ export interface DescribeLogDirsResponseResultInit {
    * The free space that the broker can use on the directory's file system, in bytes, or -1 on an
    * error (KIP-827).
    *
+   * Type int64, versions 4+, default -1, ignorable.
    * See {@linkcode DescribeLogDirsResponseResult.usableBytes}.
    */
   usableBytes?: bigint | undefined;
@@ -544,6 +558,7 @@ export interface DescribeLogDirsResponseResultInit {
    * Whether the broker's `cordoned.log.dirs` config covers the directory, so that it keeps its
    * replicas but receives no new ones (KIP-1066).
    *
+   * Type bool, versions 5+, default false, ignorable.
    * See {@linkcode DescribeLogDirsResponseResult.isCordoned}.
    */
   isCordoned?: boolean | undefined;
@@ -606,6 +621,7 @@ export interface DescribeLogDirsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeLogDirsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -613,6 +629,7 @@ export interface DescribeLogDirsResponseInit {
    * An error for the whole request, or 0. It is CLUSTER_AUTHORIZATION_FAILED (31) if the client
    * lacks the `DESCRIBE` permission on the cluster.
    *
+   * Type int16, versions 3+, ignorable.
    * See {@linkcode DescribeLogDirsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -620,6 +637,7 @@ export interface DescribeLogDirsResponseInit {
    * One entry for each configured log directory, including those that are offline or hold none of
    * the requested partitions.
    *
+   * Type []DescribeLogDirsResult, versions 0+.
    * See {@linkcode DescribeLogDirsResponse.results}.
    */
   results: readonly DescribeLogDirsResponseResultInit[];

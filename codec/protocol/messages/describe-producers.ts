@@ -143,12 +143,14 @@ export interface DescribeProducersRequestTopicRequestInit {
    * The name of the topic. If it does not exist, each of its partitions fails with
    * UNKNOWN_TOPIC_OR_PARTITION (3).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeProducersRequestTopicRequest.name}.
    */
   name: string;
   /**
    * The numbers of the partitions to inspect. An empty list selects none, not all.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode DescribeProducersRequestTopicRequest.partitionIndexes}.
    */
   partitionIndexes: readonly number[];
@@ -189,6 +191,7 @@ export interface DescribeProducersRequestInit {
   /**
    * The partitions to inspect, grouped by topic. The receiving broker must host a replica of each.
    *
+   * Type []TopicRequest, versions 0+.
    * See {@linkcode DescribeProducersRequest.topics}.
    */
   topics: readonly DescribeProducersRequestTopicRequestInit[];
@@ -380,6 +383,7 @@ export interface DescribeProducersResponseProducerStateInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode DescribeProducersResponseProducerState.producerId}.
    */
   producerId: bigint;
@@ -387,6 +391,7 @@ export interface DescribeProducersResponseProducerStateInit {
    * The latest epoch that the partition has seen for this producer ID. Batches with a lower epoch
    * are rejected.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeProducersResponseProducerState.producerEpoch}.
    */
   producerEpoch: number;
@@ -394,6 +399,7 @@ export interface DescribeProducersResponseProducerStateInit {
    * The sequence number of the last record that the producer wrote to this partition, or -1 if no
    * batch is tracked for its current epoch.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode DescribeProducersResponseProducerState.lastSequence}.
    */
   lastSequence?: number | undefined;
@@ -401,6 +407,7 @@ export interface DescribeProducersResponseProducerStateInit {
    * The timestamp of the producer's latest batch or transaction marker, in milliseconds since the
    * Unix epoch, or -1 if it is not known. For a batch, it can come from the producer's clock.
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode DescribeProducersResponseProducerState.lastTimestamp}.
    */
   lastTimestamp?: bigint | undefined;
@@ -408,6 +415,7 @@ export interface DescribeProducersResponseProducerStateInit {
    * The epoch of the transaction coordinator that wrote the latest marker for this producer, or -1
    * if there is none. WriteTxnMarkers needs it to abort a hanging transaction.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeProducersResponseProducerState.coordinatorEpoch}.
    */
   coordinatorEpoch: number;
@@ -415,6 +423,7 @@ export interface DescribeProducersResponseProducerStateInit {
    * The offset of the first record of the producer's open transaction, or -1 if it has none here.
    * Consumers with `read_committed` cannot pass this offset until the transaction ends.
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode DescribeProducersResponseProducerState.currentTxnStartOffset}.
    */
   currentTxnStartOffset?: bigint | undefined;
@@ -470,6 +479,7 @@ export interface DescribeProducersResponsePartitionResponseInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeProducersResponsePartitionResponse.partitionIndex}.
    */
   partitionIndex: number;
@@ -477,6 +487,7 @@ export interface DescribeProducersResponsePartitionResponseInit {
    * 0 on success. Errors include NOT_LEADER_OR_FOLLOWER (6) if the broker has no replica of the
    * partition, UNKNOWN_TOPIC_OR_PARTITION (3) and TOPIC_AUTHORIZATION_FAILED (29).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeProducersResponsePartitionResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -484,6 +495,7 @@ export interface DescribeProducersResponsePartitionResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeProducersResponsePartitionResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -491,6 +503,7 @@ export interface DescribeProducersResponsePartitionResponseInit {
    * The producers that this replica has state for, whether or not they are still connected. One
    * without an open transaction is removed after it has been idle for `producer.id.expiration.ms`.
    *
+   * Type []ProducerState, versions 0+.
    * See {@linkcode DescribeProducersResponsePartitionResponse.activeProducers}.
    */
   activeProducers: readonly DescribeProducersResponseProducerStateInit[];
@@ -527,12 +540,14 @@ export interface DescribeProducersResponseTopicResponseInit {
   /**
    * The topic name from the request, by which the client matches these results.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeProducersResponseTopicResponse.name}.
    */
   name: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []PartitionResponse, versions 0+.
    * See {@linkcode DescribeProducersResponseTopicResponse.partitions}.
    */
   partitions: readonly DescribeProducersResponsePartitionResponseInit[];
@@ -584,6 +599,7 @@ export interface DescribeProducersResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeProducersResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -591,6 +607,7 @@ export interface DescribeProducersResponseInit {
    * One entry for each requested topic. Errors that concern a whole topic are repeated in each of
    * its partitions.
    *
+   * Type []TopicResponse, versions 0+.
    * See {@linkcode DescribeProducersResponse.topics}.
    */
   topics: readonly DescribeProducersResponseTopicResponseInit[];

@@ -133,6 +133,7 @@ export interface DescribeQuorumRequestPartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeQuorumRequestPartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -169,12 +170,14 @@ export interface DescribeQuorumRequestTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeQuorumRequestTopicData.topicName}.
    */
   topicName: string;
   /**
    * Must have exactly one entry, because the metadata log has only one partition.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode DescribeQuorumRequestTopicData.partitions}.
    */
   partitions: readonly DescribeQuorumRequestPartitionDataInit[];
@@ -215,6 +218,7 @@ export interface DescribeQuorumRequestInit {
   /**
    * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode DescribeQuorumRequest.topics}.
    */
   topics: readonly DescribeQuorumRequestTopicDataInit[];
@@ -423,6 +427,7 @@ export interface DescribeQuorumResponseReplicaStateInit {
   /**
    * The `node.id` of the controller or broker that holds this copy of the metadata log.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode DescribeQuorumResponseReplicaState.replicaId}.
    */
   replicaId: number;
@@ -430,6 +435,7 @@ export interface DescribeQuorumResponseReplicaStateInit {
    * The ID of the node's metadata log directory, which AddRaftVoter and RemoveRaftVoter require
    * (KIP-853). It is the zero UUID if it is not known, as for the voters of a static quorum.
    *
+   * Type uuid, versions 2+.
    * See {@linkcode DescribeQuorumResponseReplicaState.replicaDirectoryId}.
    */
   replicaDirectoryId?: string | undefined;
@@ -437,6 +443,7 @@ export interface DescribeQuorumResponseReplicaStateInit {
    * The end of the node's log according to its latest fetch, or -1 if it has not fetched from this
    * leader. Subtract it from the leader's value to get the node's lag.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeQuorumResponseReplicaState.logEndOffset}.
    */
   logEndOffset: bigint;
@@ -444,6 +451,7 @@ export interface DescribeQuorumResponseReplicaStateInit {
    * When the node last fetched, in milliseconds since the Unix epoch on the leader's clock, or -1
    * if it has not. For the leader itself, it is the current time.
    *
+   * Type int64, versions 1+, default -1, ignorable.
    * See {@linkcode DescribeQuorumResponseReplicaState.lastFetchTimestamp}.
    */
   lastFetchTimestamp?: bigint | undefined;
@@ -451,6 +459,7 @@ export interface DescribeQuorumResponseReplicaStateInit {
    * The latest time at which the node is known to have had all of the leader's log, in milliseconds
    * since the Unix epoch, or -1 if there is none. For the leader itself, it is the current time.
    *
+   * Type int64, versions 1+, default -1, ignorable.
    * See {@linkcode DescribeQuorumResponseReplicaState.lastCaughtUpTimestamp}.
    */
   lastCaughtUpTimestamp?: bigint | undefined;
@@ -542,6 +551,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeQuorumResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -549,6 +559,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * 0 on success. It is NOT_LEADER_OR_FOLLOWER (6) if the node is not the leader, and
    * UNKNOWN_TOPIC_OR_PARTITION (3) if the request did not name exactly the metadata partition.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeQuorumResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -556,6 +567,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 2+, nullable in 2+, ignorable.
    * See {@linkcode DescribeQuorumResponsePartitionData.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -563,6 +575,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * The node ID of the quorum's leader, which is the active controller. It is meaningful only if
    * `errorCode` is 0.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode DescribeQuorumResponsePartitionData.leaderId}.
    */
   leaderId: number;
@@ -570,6 +583,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * The epoch in which the leader was elected. It increases with each election, so rapid growth
    * indicates an unstable quorum.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeQuorumResponsePartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -577,6 +591,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * The offset below which the metadata log is committed, because a majority of voters has it. It
    * is -1 until a new leader has committed a record in its own epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeQuorumResponsePartitionData.highWatermark}.
    */
   highWatermark: bigint;
@@ -584,6 +599,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * The controllers that elect the leader and count towards the majority, including the leader and
    * any that are offline.
    *
+   * Type []ReplicaState, versions 0+.
    * See {@linkcode DescribeQuorumResponsePartitionData.currentVoters}.
    */
   currentVoters: readonly DescribeQuorumResponseReplicaStateInit[];
@@ -591,6 +607,7 @@ export interface DescribeQuorumResponsePartitionDataInit {
    * The nodes that replicate the log without voting: brokers, and controllers that are not in the
    * voter set. One that has not fetched for five minutes is left out.
    *
+   * Type []ReplicaState, versions 0+.
    * See {@linkcode DescribeQuorumResponsePartitionData.observers}.
    */
   observers: readonly DescribeQuorumResponseReplicaStateInit[];
@@ -627,12 +644,14 @@ export interface DescribeQuorumResponseTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeQuorumResponseTopicData.topicName}.
    */
   topicName: string;
   /**
    * A single entry, with the result for the only partition of the metadata log.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode DescribeQuorumResponseTopicData.partitions}.
    */
   partitions: readonly DescribeQuorumResponsePartitionDataInit[];
@@ -677,18 +696,21 @@ export interface DescribeQuorumResponseListenerInit {
   /**
    * The name of the listener, as in the `controller.listener.names` config, such as `CONTROLLER`.
    *
+   * Type string, versions 2+.
    * See {@linkcode DescribeQuorumResponseListener.name}.
    */
   name: string;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 2+.
    * See {@linkcode DescribeQuorumResponseListener.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type uint16, versions 2+.
    * See {@linkcode DescribeQuorumResponseListener.port}.
    */
   port: number;
@@ -725,12 +747,14 @@ export interface DescribeQuorumResponseNodeInit {
   /**
    * The `node.id` of the voter, which matches a `replicaId` in `currentVoters`.
    *
+   * Type int32, versions 2+, entity type brokerId.
    * See {@linkcode DescribeQuorumResponseNode.nodeId}.
    */
   nodeId: number;
   /**
    * The voter's addresses, one for each of its controller listeners that the leader knows.
    *
+   * Type []Listener, versions 2+.
    * See {@linkcode DescribeQuorumResponseNode.listeners}.
    */
   listeners: readonly DescribeQuorumResponseListenerInit[];
@@ -798,6 +822,7 @@ export interface DescribeQuorumResponseInit {
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check
    * the error code of the partition too.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeQuorumResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -805,18 +830,21 @@ export interface DescribeQuorumResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 2+, nullable in 2+, ignorable.
    * See {@linkcode DescribeQuorumResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode DescribeQuorumResponse.topics}.
    */
   topics: readonly DescribeQuorumResponseTopicDataInit[];
   /**
    * The addresses of the voters (KIP-853). Observers are not included.
    *
+   * Type []Node, versions 2+.
    * See {@linkcode DescribeQuorumResponse.nodes}.
    */
   nodes?: readonly DescribeQuorumResponseNodeInit[] | undefined;

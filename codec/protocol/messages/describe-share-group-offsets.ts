@@ -149,6 +149,7 @@ export interface DescribeShareGroupOffsetsRequestTopicInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeShareGroupOffsetsRequestTopic.topicName}.
    */
   topicName: string;
@@ -156,6 +157,7 @@ export interface DescribeShareGroupOffsetsRequestTopicInit {
    * The numbers of the partitions to look up. They must be listed, because an empty list does not
    * select all of them.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsRequestTopic.partitions}.
    */
   partitions: readonly number[];
@@ -193,6 +195,7 @@ export interface DescribeShareGroupOffsetsRequestGroupInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode DescribeShareGroupOffsetsRequestGroup.groupId}.
    */
   groupId: string;
@@ -200,6 +203,7 @@ export interface DescribeShareGroupOffsetsRequestGroupInit {
    * The partitions to look up, grouped by topic, or null for all partitions for which the group has
    * state. With null, topics that the client may not describe are omitted.
    *
+   * Type []DescribeShareGroupOffsetsRequestTopic, versions 0+, nullable in 0+.
    * See {@linkcode DescribeShareGroupOffsetsRequestGroup.topics}.
    */
   topics: readonly DescribeShareGroupOffsetsRequestTopicInit[] | null;
@@ -242,6 +246,7 @@ export interface DescribeShareGroupOffsetsRequestInit {
    * The share groups to look up, each with its own selection of partitions. Each group succeeds or
    * fails on its own.
    *
+   * Type []DescribeShareGroupOffsetsRequestGroup, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsRequest.groups}.
    */
   groups: readonly DescribeShareGroupOffsetsRequestGroupInit[];
@@ -477,6 +482,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -484,6 +490,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
    * The share-partition start offset, before which no record is delivered any more. Some later
    * records may be acknowledged too. It is -1 if the group has no offset or it could not be read.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.startOffset}.
    */
   startOffset: bigint;
@@ -491,6 +498,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
    * The partition leader epoch that is stored with the group's state, which can be older than the
    * current one. It is meaningless if `startOffset` is -1.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -499,6 +507,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
    * `startOffset`, less those already acknowledged or archived (KIP-1226). It is -1 if it is not
    * known.
    *
+   * Type int64, versions 1+, default -1, ignorable.
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.lag}.
    */
   lag?: bigint | undefined;
@@ -507,6 +516,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
    * if the client may not describe the topic, or the error from looking up the end offset for
    * `lag`.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
@@ -514,6 +524,7 @@ export interface DescribeShareGroupOffsetsResponsePartitionInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeShareGroupOffsetsResponsePartition.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -562,6 +573,7 @@ export interface DescribeShareGroupOffsetsResponseTopicInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicName}.
    */
   topicName: string;
@@ -569,6 +581,7 @@ export interface DescribeShareGroupOffsetsResponseTopicInit {
    * The UUID that the topic keeps until it is deleted (KIP-516). It is the zero UUID if the topic
    * does not exist or the client may not describe it.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponseTopic.topicId}.
    */
   topicId: string;
@@ -576,6 +589,7 @@ export interface DescribeShareGroupOffsetsResponseTopicInit {
    * One entry for each partition that was looked up, including those that failed or for which the
    * group has no state.
    *
+   * Type []DescribeShareGroupOffsetsResponsePartition, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponseTopic.partitions}.
    */
   partitions: readonly DescribeShareGroupOffsetsResponsePartitionInit[];
@@ -631,6 +645,7 @@ export interface DescribeShareGroupOffsetsResponseGroupInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode DescribeShareGroupOffsetsResponseGroup.groupId}.
    */
   groupId: string;
@@ -638,6 +653,7 @@ export interface DescribeShareGroupOffsetsResponseGroupInit {
    * The group's progress, grouped by topic, in no particular order. It is empty if the group has an
    * error.
    *
+   * Type []DescribeShareGroupOffsetsResponseTopic, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponseGroup.topics}.
    */
   topics: readonly DescribeShareGroupOffsetsResponseTopicInit[];
@@ -645,6 +661,7 @@ export interface DescribeShareGroupOffsetsResponseGroupInit {
    * An error that applies to the whole group, or 0. Errors include COORDINATOR_NOT_AVAILABLE (15),
    * NOT_COORDINATOR (16) and GROUP_AUTHORIZATION_FAILED (30).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorCode}.
    */
   errorCode?: number | undefined;
@@ -652,6 +669,7 @@ export interface DescribeShareGroupOffsetsResponseGroupInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeShareGroupOffsetsResponseGroup.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -705,6 +723,7 @@ export interface DescribeShareGroupOffsetsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -712,6 +731,7 @@ export interface DescribeShareGroupOffsetsResponseInit {
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
    *
+   * Type []DescribeShareGroupOffsetsResponseGroup, versions 0+.
    * See {@linkcode DescribeShareGroupOffsetsResponse.groups}.
    */
   groups: readonly DescribeShareGroupOffsetsResponseGroupInit[];

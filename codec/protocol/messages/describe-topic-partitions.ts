@@ -142,6 +142,7 @@ export interface DescribeTopicPartitionsRequestTopicRequestInit {
   /**
    * Selects the topic by name. This API cannot select a topic by ID.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeTopicPartitionsRequestTopicRequest.name}.
    */
   name: string;
@@ -182,12 +183,14 @@ export interface DescribeTopicPartitionsRequestCursorInit {
    * `topics` is not empty, it must include this one, or the request fails with INVALID_REQUEST
    * (42).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeTopicPartitionsRequestCursor.topicName}.
    */
   topicName: string;
   /**
    * The first partition of that topic to return. A negative number fails with INVALID_REQUEST (42).
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeTopicPartitionsRequestCursor.partitionIndex}.
    */
   partitionIndex: number;
@@ -248,6 +251,7 @@ export interface DescribeTopicPartitionsRequestInit {
    * The topics to describe, or an empty list for all topics that the client may describe. The
    * broker goes through them in order of name.
    *
+   * Type []TopicRequest, versions 0+.
    * See {@linkcode DescribeTopicPartitionsRequest.topics}.
    */
   topics: readonly DescribeTopicPartitionsRequestTopicRequestInit[];
@@ -255,6 +259,7 @@ export interface DescribeTopicPartitionsRequestInit {
    * The most partitions to return in this page, counted across all topics. The broker lowers it to
    * its `max.request.partition.size.limit` config, and raises it to at least 1.
    *
+   * Type int32, versions 0+, default 2000.
    * See {@linkcode DescribeTopicPartitionsRequest.responsePartitionLimit}.
    */
   responsePartitionLimit?: number | undefined;
@@ -262,6 +267,7 @@ export interface DescribeTopicPartitionsRequestInit {
    * Where the page starts: null for the first page, and then the `nextCursor` of the previous
    * response.
    *
+   * Type Cursor, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeTopicPartitionsRequest.cursor}.
    */
   cursor?: DescribeTopicPartitionsRequestCursorInit | null | undefined;
@@ -522,12 +528,14 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * Kafka leaves this at 0, even for a partition without a leader, so check `leaderId` for -1
    * instead.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -535,6 +543,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * The node ID of the partition's leader. It is -1 if there is none, or if the leader does not
    * have the listener that received the request.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.leaderId}.
    */
   leaderId: number;
@@ -542,6 +551,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * Increases with each new leader, so that a client can recognize stale metadata. It is -1 if it
    * is not known.
    *
+   * Type int32, versions 0+, default -1, ignorable.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -549,6 +559,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * The node IDs of the brokers that are assigned a replica, including offline ones. The first is
    * the preferred leader.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.replicaNodes}.
    */
   replicaNodes: readonly number[];
@@ -556,6 +567,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * The node IDs of the in-sync replicas, including the leader. While there is no leader, it can be
    * empty or name a broker that is down.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.isrNodes}.
    */
   isrNodes: readonly number[];
@@ -564,6 +576,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * can be elected safely (KIP-966). It is empty unless the ISR is smaller than
    * `min.insync.replicas`.
    *
+   * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.eligibleLeaderReplicas}.
    */
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
@@ -572,6 +585,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * `eligibleLeaderReplicas` are both empty (KIP-966). Kafka stores the last leader here while a
    * partition has none.
    *
+   * Type []int32, versions 0+, nullable in 0+, default null, entity type brokerId.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.lastKnownElr}.
    */
   lastKnownElr?: readonly number[] | null | undefined;
@@ -579,6 +593,7 @@ export interface DescribeTopicPartitionsResponsePartitionInit {
    * The node IDs of the replicas whose broker or log directory is down, or whose broker lacks the
    * listener that received the request.
    *
+   * Type []int32, versions 0+, ignorable, entity type brokerId.
    * See {@linkcode DescribeTopicPartitionsResponsePartition.offlineReplicas}.
    */
   offlineReplicas: readonly number[];
@@ -653,6 +668,7 @@ export interface DescribeTopicPartitionsResponseTopicInit {
    * 0 if the topic was found. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
    * INVALID_TOPIC_EXCEPTION (17) for an illegal name, and TOPIC_AUTHORIZATION_FAILED (29).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeTopicPartitionsResponseTopic.errorCode}.
    */
   errorCode?: number | undefined;
@@ -660,6 +676,7 @@ export interface DescribeTopicPartitionsResponseTopicInit {
    * The name of the topic that was described. Although the type allows null, Kafka always sets it,
    * even for a topic that failed.
    *
+   * Type string, versions 0+, nullable in 0+, entity type topicName.
    * See {@linkcode DescribeTopicPartitionsResponseTopic.name}.
    */
   name: string | null;
@@ -667,12 +684,14 @@ export interface DescribeTopicPartitionsResponseTopicInit {
    * The UUID that the topic keeps until it is deleted (KIP-516). It is the zero UUID if the topic
    * does not exist or the client may not describe it.
    *
+   * Type uuid, versions 0+, ignorable.
    * See {@linkcode DescribeTopicPartitionsResponseTopic.topicId}.
    */
   topicId: string;
   /**
    * Whether Kafka uses this topic for its own state, as it does `__consumer_offsets`.
    *
+   * Type bool, versions 0+, default false, ignorable.
    * See {@linkcode DescribeTopicPartitionsResponseTopic.isInternal}.
    */
   isInternal?: boolean | undefined;
@@ -680,6 +699,7 @@ export interface DescribeTopicPartitionsResponseTopicInit {
    * The topic's partitions that belong to this page, in ascending order. It is empty if the topic
    * has an error.
    *
+   * Type []DescribeTopicPartitionsResponsePartition, versions 0+.
    * See {@linkcode DescribeTopicPartitionsResponseTopic.partitions}.
    */
   partitions: readonly DescribeTopicPartitionsResponsePartitionInit[];
@@ -687,6 +707,7 @@ export interface DescribeTopicPartitionsResponseTopicInit {
    * What the client may do on this topic, as a bit mask in which bit n is set if `AclOperation` n
    * is allowed. It is -2147483648 if the client may not describe the topic.
    *
+   * Type int32, versions 0+, default -2147483648.
    * See {@linkcode DescribeTopicPartitionsResponseTopic.topicAuthorizedOperations}.
    */
   topicAuthorizedOperations?: number | undefined;
@@ -725,12 +746,14 @@ export interface DescribeTopicPartitionsResponseCursorInit {
    * The topic with which the next page starts. It is the last topic of this page if that topic's
    * partitions did not all fit.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeTopicPartitionsResponseCursor.topicName}.
    */
   topicName: string;
   /**
    * The first partition of that topic that has not been returned yet.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeTopicPartitionsResponseCursor.partitionIndex}.
    */
   partitionIndex: number;
@@ -792,6 +815,7 @@ export interface DescribeTopicPartitionsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+, ignorable.
    * See {@linkcode DescribeTopicPartitionsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -799,12 +823,14 @@ export interface DescribeTopicPartitionsResponseInit {
    * The topics of this page in order of name, followed by any requested topics that the client may
    * not describe. A topic can continue on the next page.
    *
+   * Type []DescribeTopicPartitionsResponseTopic, versions 0+.
    * See {@linkcode DescribeTopicPartitionsResponse.topics}.
    */
   topics: readonly DescribeTopicPartitionsResponseTopicInit[];
   /**
    * The position to send as `cursor` to get the next page, or null if this is the last page.
    *
+   * Type Cursor, versions 0+, nullable in 0+, default null.
    * See {@linkcode DescribeTopicPartitionsResponse.nextCursor}.
    */
   nextCursor?: DescribeTopicPartitionsResponseCursorInit | null | undefined;

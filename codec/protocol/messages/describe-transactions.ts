@@ -147,6 +147,7 @@ export interface DescribeTransactionsRequestInit {
    * The `transactional.id` configs of the producers to look up. Any that has a different
    * coordinator fails with NOT_COORDINATOR (16).
    *
+   * Type []string, versions 0+, entity type transactionalId.
    * See {@linkcode DescribeTransactionsRequest.transactionalIds}.
    */
   transactionalIds: readonly string[];
@@ -273,6 +274,7 @@ export interface DescribeTransactionsResponseTopicDataInit {
    * The name of a topic in the transaction. It is `__consumer_offsets` for offsets that the
    * transaction commits.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode DescribeTransactionsResponseTopicData.topic}.
    */
   topic: string;
@@ -280,6 +282,7 @@ export interface DescribeTransactionsResponseTopicDataInit {
    * The numbers of the partitions that were added to the transaction. While it is being committed
    * or aborted, only those that still need a marker remain.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTopicData.partitions}.
    */
   partitions: readonly number[];
@@ -373,6 +376,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * 0 on success. Errors include TRANSACTIONAL_ID_NOT_FOUND (105) if the ID is unknown or has
    * expired, TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53) and NOT_COORDINATOR (16).
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTransactionState.errorCode}.
    */
   errorCode?: number | undefined;
@@ -380,6 +384,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 0+, entity type transactionalId.
    * See {@linkcode DescribeTransactionsResponseTransactionState.transactionalId}.
    */
   transactionalId: string;
@@ -387,6 +392,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * The stage of the latest transaction: `Empty`, `Ongoing`, `PrepareCommit`, `PrepareAbort`,
    * `CompleteCommit`, `CompleteAbort` or `PrepareEpochFence`. It is an empty string on an error.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTransactionState.transactionState}.
    */
   transactionState: string;
@@ -394,6 +400,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * How long a transaction may stay open before the coordinator aborts it, in milliseconds. It
    * comes from the producer's `transaction.timeout.ms` config.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTransactionState.transactionTimeoutMs}.
    */
   transactionTimeoutMs: number;
@@ -401,6 +408,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * When the current or latest transaction added its first partition, in milliseconds since the
    * Unix epoch. It is -1 if none has started since the producer was initialized.
    *
+   * Type int64, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTransactionState.transactionStartTimeMs}.
    */
   transactionStartTimeMs: bigint;
@@ -408,6 +416,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode DescribeTransactionsResponseTransactionState.producerId}.
    */
   producerId: bigint;
@@ -415,6 +424,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * The current epoch, which fences earlier instances of the producer. It increases on
    * InitProducerId, on a timeout and, with `transaction.version` 2, after every transaction.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTransactionState.producerEpoch}.
    */
   producerEpoch: number;
@@ -422,6 +432,7 @@ export interface DescribeTransactionsResponseTransactionStateInit {
    * The partitions that belong to the open transaction, grouped by topic. Topics that the client
    * may not describe are left out, and the list is empty once the transaction is complete.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode DescribeTransactionsResponseTransactionState.topics}.
    */
   topics: readonly DescribeTransactionsResponseTopicDataInit[];
@@ -475,6 +486,7 @@ export interface DescribeTransactionsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeTransactionsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -482,6 +494,7 @@ export interface DescribeTransactionsResponseInit {
    * One entry for each requested transactional ID, in the order of the request, including those
    * that failed.
    *
+   * Type []TransactionState, versions 0+.
    * See {@linkcode DescribeTransactionsResponse.transactionStates}.
    */
   transactionStates: readonly DescribeTransactionsResponseTransactionStateInit[];

@@ -133,6 +133,7 @@ export interface DescribeUserScramCredentialsRequestUserNameInit {
    * The SCRAM user name, without a `User:` prefix. A name that is listed twice fails with
    * DUPLICATE_RESOURCE (92).
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsRequestUserName.name}.
    */
   name: string;
@@ -173,6 +174,7 @@ export interface DescribeUserScramCredentialsRequestInit {
   /**
    * The users to look up. Null or an empty list selects all users that have a SCRAM credential.
    *
+   * Type []UserName, versions 0+, nullable in 0+.
    * See {@linkcode DescribeUserScramCredentialsRequest.users}. Default: null.
    */
   users?: readonly DescribeUserScramCredentialsRequestUserNameInit[] | null | undefined;
@@ -332,6 +334,7 @@ export interface DescribeUserScramCredentialsResponseCredentialInfoInit {
   /**
    * The mechanism that the credential is for: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512.
    *
+   * Type int8, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.mechanism}.
    */
   mechanism: number;
@@ -339,6 +342,7 @@ export interface DescribeUserScramCredentialsResponseCredentialInfoInit {
    * The number of PBKDF2 rounds with which the password was salted, which a client must repeat to
    * authenticate.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponseCredentialInfo.iterations}.
    */
   iterations: number;
@@ -393,6 +397,7 @@ export interface DescribeUserScramCredentialsResponseResultInit {
   /**
    * The SCRAM user name that this result is for, without a `User:` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponseResult.user}.
    */
   user: string;
@@ -400,6 +405,7 @@ export interface DescribeUserScramCredentialsResponseResultInit {
    * 0 if the user was found. It is RESOURCE_NOT_FOUND (91) if the user has no credential, and
    * DUPLICATE_RESOURCE (92) if the request named the user twice.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponseResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -407,12 +413,14 @@ export interface DescribeUserScramCredentialsResponseResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeUserScramCredentialsResponseResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * One entry for each mechanism with which the user can authenticate. It is empty on an error.
    *
+   * Type []CredentialInfo, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponseResult.credentialInfos}.
    */
   credentialInfos: readonly DescribeUserScramCredentialsResponseCredentialInfoInit[];
@@ -482,6 +490,7 @@ export interface DescribeUserScramCredentialsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -489,6 +498,7 @@ export interface DescribeUserScramCredentialsResponseInit {
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31). If it is 0,
    * individual users can still have failed.
    *
+   * Type int16, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -496,6 +506,7 @@ export interface DescribeUserScramCredentialsResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode DescribeUserScramCredentialsResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -503,6 +514,7 @@ export interface DescribeUserScramCredentialsResponseInit {
    * One entry for each distinct requested user, or for every user with a credential if none was
    * named, in no particular order.
    *
+   * Type []DescribeUserScramCredentialsResult, versions 0+.
    * See {@linkcode DescribeUserScramCredentialsResponse.results}.
    */
   results: readonly DescribeUserScramCredentialsResponseResultInit[];

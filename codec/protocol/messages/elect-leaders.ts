@@ -131,12 +131,14 @@ export interface ElectLeadersRequestTopicPartitionsInit {
    * The name of the topic. If it does not exist, each of its partitions fails with
    * UNKNOWN_TOPIC_OR_PARTITION (3).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ElectLeadersRequestTopicPartitions.topic}.
    */
   topic: string;
   /**
    * The numbers of the partitions to hold elections for. An empty list selects none, not all.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ElectLeadersRequestTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -198,6 +200,7 @@ export interface ElectLeadersRequestInit {
    * allows a partition without a leader to elect an out-of-sync replica, which can lose records.
    * Version 0 always uses 0.
    *
+   * Type int8, versions 1+.
    * See {@linkcode ElectLeadersRequest.electionType}.
    */
   electionType?: number | undefined;
@@ -205,12 +208,14 @@ export interface ElectLeadersRequestInit {
    * The partitions to hold elections for, grouped by topic, or null for all partitions that need
    * one. An empty list does nothing.
    *
+   * Type []TopicPartitions, versions 0+, nullable in 0+.
    * See {@linkcode ElectLeadersRequest.topicPartitions}.
    */
   topicPartitions: readonly ElectLeadersRequestTopicPartitionsInit[] | null;
   /**
    * How long the controller may take, in milliseconds, before it returns REQUEST_TIMED_OUT (7).
    *
+   * Type int32, versions 0+, default 60000.
    * See {@linkcode ElectLeadersRequest.timeoutMs}.
    */
   timeoutMs?: number | undefined;
@@ -382,6 +387,7 @@ export interface ElectLeadersResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ElectLeadersResponsePartitionResult.partitionId}.
    */
   partitionId: number;
@@ -390,6 +396,7 @@ export interface ElectLeadersResponsePartitionResultInit {
    * PREFERRED_LEADER_NOT_AVAILABLE (80), and ELIGIBLE_LEADERS_NOT_AVAILABLE (83) if an unclean
    * election found no live replica.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ElectLeadersResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -397,6 +404,7 @@ export interface ElectLeadersResponsePartitionResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ElectLeadersResponsePartitionResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -434,6 +442,7 @@ export interface ElectLeadersResponseReplicaElectionResultInit {
   /**
    * The name of the topic that the partitions in `partitionResult` belong to.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ElectLeadersResponseReplicaElectionResult.topic}.
    */
   topic: string;
@@ -441,6 +450,7 @@ export interface ElectLeadersResponseReplicaElectionResultInit {
    * One entry for each requested partition. If the request selected all partitions, those that
    * needed no election are left out.
    *
+   * Type []PartitionResult, versions 0+.
    * See {@linkcode ElectLeadersResponseReplicaElectionResult.partitionResult}.
    */
   partitionResult: readonly ElectLeadersResponsePartitionResultInit[];
@@ -503,6 +513,7 @@ export interface ElectLeadersResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ElectLeadersResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -510,6 +521,7 @@ export interface ElectLeadersResponseInit {
    * An error for the whole request, such as CLUSTER_AUTHORIZATION_FAILED (31) or NOT_CONTROLLER
    * (41). If it is 0, individual partitions can still have failed.
    *
+   * Type int16, versions 1+.
    * See {@linkcode ElectLeadersResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -517,6 +529,7 @@ export interface ElectLeadersResponseInit {
    * The outcomes, grouped by topic. If the request selected all partitions, a topic can be listed
    * with no results.
    *
+   * Type []ReplicaElectionResult, versions 0+.
    * See {@linkcode ElectLeadersResponse.replicaElectionResults}.
    */
   replicaElectionResults: readonly ElectLeadersResponseReplicaElectionResultInit[];

@@ -147,6 +147,7 @@ export interface EndQuorumEpochRequestReplicaInfoInit {
    * The `node.id` of a possible successor, by which the receiver finds its own position in the
    * list.
    *
+   * Type int32, versions 1+, entity type brokerId.
    * See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateId}.
    */
   candidateId: number;
@@ -154,6 +155,7 @@ export interface EndQuorumEpochRequestReplicaInfoInit {
    * The ID of that voter's metadata log directory (KIP-853). If it is the zero UUID, the receiver
    * compares only `candidateId`.
    *
+   * Type uuid, versions 1+.
    * See {@linkcode EndQuorumEpochRequestReplicaInfo.candidateDirectoryId}.
    */
   candidateDirectoryId: string;
@@ -219,6 +221,7 @@ export interface EndQuorumEpochRequestPartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode EndQuorumEpochRequestPartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -226,6 +229,7 @@ export interface EndQuorumEpochRequestPartitionDataInit {
    * The `node.id` of the sender, which is resigning. Only a follower of this node starts its
    * election early.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode EndQuorumEpochRequestPartitionData.leaderId}.
    */
   leaderId: number;
@@ -233,6 +237,7 @@ export interface EndQuorumEpochRequestPartitionDataInit {
    * The epoch that the sender led until it resigned. A receiver with a higher epoch returns
    * FENCED_LEADER_EPOCH (74).
    *
+   * Type int32, versions 0+.
    * See {@linkcode EndQuorumEpochRequestPartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -240,6 +245,7 @@ export interface EndQuorumEpochRequestPartitionDataInit {
    * The node IDs of the other voters, starting with the one that has replicated the most. From
    * version 1, `preferredCandidates` replaces this field.
    *
+   * Type []int32, versions 0, ignorable.
    * See {@linkcode EndQuorumEpochRequestPartitionData.preferredSuccessors}.
    */
   preferredSuccessors?: readonly number[] | undefined;
@@ -248,6 +254,7 @@ export interface EndQuorumEpochRequestPartitionDataInit {
    * election at once, and later ones wait exponentially longer, up to
    * `controller.quorum.election.backoff.max.ms`.
    *
+   * Type []ReplicaInfo, versions 1+, ignorable.
    * See {@linkcode EndQuorumEpochRequestPartitionData.preferredCandidates}.
    */
   preferredCandidates?: readonly EndQuorumEpochRequestReplicaInfoInit[] | undefined;
@@ -284,12 +291,14 @@ export interface EndQuorumEpochRequestTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode EndQuorumEpochRequestTopicData.topicName}.
    */
   topicName: string;
   /**
    * Must have exactly one entry, because the metadata log has only one partition.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode EndQuorumEpochRequestTopicData.partitions}.
    */
   partitions: readonly EndQuorumEpochRequestPartitionDataInit[];
@@ -334,18 +343,21 @@ export interface EndQuorumEpochRequestLeaderEndpointInit {
   /**
    * The name of the listener, from the leader's `controller.listener.names` config.
    *
+   * Type string, versions 1+.
    * See {@linkcode EndQuorumEpochRequestLeaderEndpoint.name}.
    */
   name: string;
   /**
    * The host name or IP address at which other nodes reach this listener of the leader.
    *
+   * Type string, versions 1+.
    * See {@linkcode EndQuorumEpochRequestLeaderEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port at which other nodes reach this listener of the leader.
    *
+   * Type uint16, versions 1+.
    * See {@linkcode EndQuorumEpochRequestLeaderEndpoint.port}.
    */
   port: number;
@@ -405,12 +417,14 @@ export interface EndQuorumEpochRequestInit {
    * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode EndQuorumEpochRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
   /**
    * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode EndQuorumEpochRequest.topics}.
    */
   topics: readonly EndQuorumEpochRequestTopicDataInit[];
@@ -418,6 +432,7 @@ export interface EndQuorumEpochRequestInit {
    * The sender's addresses, one for each controller listener (KIP-853). If it is empty, the
    * receiver looks them up in its voter set.
    *
+   * Type []LeaderEndpoint, versions 1+, ignorable.
    * See {@linkcode EndQuorumEpochRequest.leaderEndpoints}.
    */
   leaderEndpoints?: readonly EndQuorumEpochRequestLeaderEndpointInit[] | undefined;
@@ -768,6 +783,7 @@ export interface EndQuorumEpochResponsePartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode EndQuorumEpochResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -775,6 +791,7 @@ export interface EndQuorumEpochResponsePartitionDataInit {
    * 0 if the voter accepted the resignation, or FENCED_LEADER_EPOCH (74) if it is already in a
    * newer epoch.
    *
+   * Type int16, versions 0+.
    * See {@linkcode EndQuorumEpochResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -782,6 +799,7 @@ export interface EndQuorumEpochResponsePartitionDataInit {
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode EndQuorumEpochResponsePartitionData.leaderId}.
    */
   leaderId: number;
@@ -789,6 +807,7 @@ export interface EndQuorumEpochResponsePartitionDataInit {
    * The responding node's current epoch. If it is higher than the epoch in the request, the sender
    * moves to it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode EndQuorumEpochResponsePartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -825,12 +844,14 @@ export interface EndQuorumEpochResponseTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode EndQuorumEpochResponseTopicData.topicName}.
    */
   topicName: string;
   /**
    * A single entry, with the result for the only partition of the metadata log.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode EndQuorumEpochResponseTopicData.partitions}.
    */
   partitions: readonly EndQuorumEpochResponsePartitionDataInit[];
@@ -877,6 +898,7 @@ export interface EndQuorumEpochResponseNodeEndpointInit {
   /**
    * The node that this address belongs to, which is the one in `leaderId`.
    *
+   * Type int32, versions 1+, entity type brokerId.
    * See {@linkcode EndQuorumEpochResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
@@ -884,6 +906,7 @@ export interface EndQuorumEpochResponseNodeEndpointInit {
    * The leader's host name or IP address, for the listener with the same name as the one that
    * received the request.
    *
+   * Type string, versions 1+.
    * See {@linkcode EndQuorumEpochResponseNodeEndpoint.host}.
    */
   host: string;
@@ -891,6 +914,7 @@ export interface EndQuorumEpochResponseNodeEndpointInit {
    * The leader's TCP port, for the listener with the same name as the one that received the
    * request.
    *
+   * Type uint16, versions 1+.
    * See {@linkcode EndQuorumEpochResponseNodeEndpoint.port}.
    */
   port: number;
@@ -952,12 +976,14 @@ export interface EndQuorumEpochResponseInit {
    * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
    * the metadata partition.
    *
+   * Type int16, versions 0+.
    * See {@linkcode EndQuorumEpochResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode EndQuorumEpochResponse.topics}.
    */
   topics: readonly EndQuorumEpochResponseTopicDataInit[];
@@ -965,6 +991,7 @@ export interface EndQuorumEpochResponseInit {
    * The address of the leader that `leaderId` names, so that the sender can fetch from it
    * (KIP-853). It is empty if the leader or its address is not known.
    *
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    * See {@linkcode EndQuorumEpochResponse.nodeEndpoints}.
    */
   nodeEndpoints?: readonly EndQuorumEpochResponseNodeEndpointInit[] | undefined;

@@ -102,6 +102,7 @@ export interface EndTxnMarkerInit {
    * marker with TRANSACTION_COORDINATOR_FENCED (52) if it has seen a higher epoch for this
    * producer.
    *
+   * Type int32, versions 0+.
    * See {@linkcode EndTxnMarker.coordinatorEpoch}.
    */
   coordinatorEpoch: number;

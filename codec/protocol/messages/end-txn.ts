@@ -151,6 +151,7 @@ export interface EndTxnRequestInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 0+, entity type transactionalId.
    * See {@linkcode EndTxnRequest.transactionalId}.
    */
   transactionalId: string;
@@ -158,6 +159,7 @@ export interface EndTxnRequestInit {
    * The ID from InitProducerId or, with `transaction.version` 2, from the previous EndTxn response.
    * A wrong one fails with INVALID_PRODUCER_ID_MAPPING (49).
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode EndTxnRequest.producerId}.
    */
   producerId: bigint;
@@ -165,6 +167,7 @@ export interface EndTxnRequestInit {
    * The epoch from InitProducerId or, with `transaction.version` 2, from the previous EndTxn
    * response. The coordinator uses it to fence earlier instances of the producer.
    *
+   * Type int16, versions 0+.
    * See {@linkcode EndTxnRequest.producerEpoch}.
    */
   producerEpoch: number;
@@ -173,6 +176,7 @@ export interface EndTxnRequestInit {
    * transaction's offsets. False aborts, so that those consumers skip the records and the offsets
    * are discarded.
    *
+   * Type bool, versions 0+.
    * See {@linkcode EndTxnRequest.committed}.
    */
   committed: boolean;
@@ -314,6 +318,7 @@ export interface EndTxnResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode EndTxnResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -322,6 +327,7 @@ export interface EndTxnResponseInit {
    * PRODUCER_FENCED (90), and INVALID_TXN_STATE (48), for example for a commit of a transaction
    * that was aborted.
    *
+   * Type int16, versions 0+.
    * See {@linkcode EndTxnResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -329,6 +335,7 @@ export interface EndTxnResponseInit {
    * The ID to use for the next transaction, or -1 if there is an error. It changes only when the
    * epoch of the previous ID is exhausted (KIP-890).
    *
+   * Type int64, versions 5+, default -1, ignorable, entity type producerId.
    * See {@linkcode EndTxnResponse.producerId}.
    */
   producerId?: bigint | undefined;
@@ -336,6 +343,7 @@ export interface EndTxnResponseInit {
    * The epoch to use for the next transaction, with sequence numbers that restart at 0, or -1 if
    * there is an error. The increase fences delayed writes of the transaction that ended (KIP-890).
    *
+   * Type int16, versions 5+, default -1, ignorable.
    * See {@linkcode EndTxnResponse.producerEpoch}.
    */
   producerEpoch?: number | undefined;

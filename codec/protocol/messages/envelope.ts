@@ -132,6 +132,7 @@ export interface EnvelopeRequestInit {
    * The client's request, as its header followed by its body, without the size prefix. An API that
    * cannot be forwarded fails with INVALID_REQUEST (42).
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode EnvelopeRequest.requestData}.
    */
   requestData: Uint8Array;
@@ -140,6 +141,7 @@ export interface EnvelopeRequestInit {
    * If the controller cannot read it, the request fails with PRINCIPAL_DESERIALIZATION_FAILURE
    * (97).
    *
+   * Type bytes, versions 0+, nullable in 0+.
    * See {@linkcode EnvelopeRequest.requestPrincipal}.
    */
   requestPrincipal: Uint8Array | null;
@@ -147,6 +149,7 @@ export interface EnvelopeRequestInit {
    * The client's IP address in network byte order, which is 4 bytes for IPv4 or 16 for IPv6. The
    * controller checks the hosts of ACLs against it.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode EnvelopeRequest.clientHostAddress}.
    */
   clientHostAddress: Uint8Array;
@@ -260,6 +263,7 @@ export interface EnvelopeResponseInit {
    * The response to the inner request, as its header followed by its body, without the size prefix.
    * It is null if `errorCode` is not 0.
    *
+   * Type bytes, versions 0+, nullable in 0+, default null, secret.
    * See {@linkcode EnvelopeResponse.responseData}.
    */
   responseData?: Uint8Array | null | undefined;
@@ -268,6 +272,7 @@ export interface EnvelopeResponseInit {
    * (31) or PRINCIPAL_DESERIALIZATION_FAILURE (97), or 0. Other errors of the inner request are in
    * `responseData`.
    *
+   * Type int16, versions 0+.
    * See {@linkcode EnvelopeResponse.errorCode}.
    */
   errorCode?: number | undefined;

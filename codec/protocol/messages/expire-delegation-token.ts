@@ -146,6 +146,7 @@ export interface ExpireDelegationTokenRequestInit {
    * The secret that identifies the token, as the raw bytes that CreateDelegationToken returned and
    * not their Base64 form. An unknown value fails with DELEGATION_TOKEN_NOT_FOUND (62).
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode ExpireDelegationTokenRequest.hmac}.
    */
   hmac: Uint8Array;
@@ -153,6 +154,7 @@ export interface ExpireDelegationTokenRequestInit {
    * How long from now the token should expire, in milliseconds, limited by its maximum lifetime. A
    * negative value deletes the token immediately.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ExpireDelegationTokenRequest.expiryTimePeriodMs}.
    */
   expiryTimePeriodMs: bigint;
@@ -302,6 +304,7 @@ export interface ExpireDelegationTokenResponseInit {
    * 0 on success. Errors include DELEGATION_TOKEN_NOT_FOUND (62), DELEGATION_TOKEN_EXPIRED (66),
    * and DELEGATION_TOKEN_OWNER_MISMATCH (63) if the sender is neither the owner nor a renewer.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ExpireDelegationTokenResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -309,6 +312,7 @@ export interface ExpireDelegationTokenResponseInit {
    * When the token now expires, in milliseconds since the Unix epoch. It is the current time if the
    * token was deleted, and is meaningless on an error.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ExpireDelegationTokenResponse.expiryTimestampMs}.
    */
   expiryTimestampMs: bigint;
@@ -317,6 +321,7 @@ export interface ExpireDelegationTokenResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ExpireDelegationTokenResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;

@@ -120,6 +120,7 @@ export interface FeatureLevelRecordInit {
    * The feature, such as `metadata.version`, `group.version` or `transaction.version`.
    * `kraft.version` is stored in a KRaftVersionRecord instead.
    *
+   * Type string, versions 0+.
    * See {@linkcode FeatureLevelRecord.name}.
    */
   name: string;
@@ -127,6 +128,7 @@ export interface FeatureLevelRecordInit {
    * The level that all nodes run from now on. 0 disables the feature and removes it from the
    * finalized features.
    *
+   * Type int16, versions 0+.
    * See {@linkcode FeatureLevelRecord.featureLevel}.
    */
   featureLevel: number;

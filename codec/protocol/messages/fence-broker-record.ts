@@ -115,6 +115,7 @@ export interface FenceBrokerRecordInit {
    * The node ID of the broker, which stays registered but cannot lead partitions until it is
    * unfenced.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode FenceBrokerRecord.id}.
    */
   id: number;
@@ -122,6 +123,7 @@ export interface FenceBrokerRecordInit {
    * The epoch of the registration that this record applies to. It must match the broker's current
    * RegisterBrokerRecord.
    *
+   * Type int64, versions 0+.
    * See {@linkcode FenceBrokerRecord.epoch}.
    */
   epoch: bigint;

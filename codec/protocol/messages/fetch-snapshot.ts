@@ -144,6 +144,7 @@ export interface FetchSnapshotRequestSnapshotIdInit {
    * The first offset that the snapshot does not cover, from which the sender resumes fetching after
    * it has loaded the snapshot.
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchSnapshotRequestSnapshotId.endOffset}.
    */
   endOffset: bigint;
@@ -151,6 +152,7 @@ export interface FetchSnapshotRequestSnapshotIdInit {
    * The leader epoch of the last record that the snapshot covers, which can be older than the
    * current epoch.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchSnapshotRequestSnapshotId.epoch}.
    */
   epoch: number;
@@ -215,6 +217,7 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchSnapshotRequestPartitionSnapshot.partition}.
    */
   partition: number;
@@ -222,6 +225,7 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
    * The epoch that the sender believes to be current. One that is older than the receiver's fails
    * with FENCED_LEADER_EPOCH (74), and a newer one with UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchSnapshotRequestPartitionSnapshot.currentLeaderEpoch}.
    */
   currentLeaderEpoch: number;
@@ -229,6 +233,7 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
    * The snapshot to download, as the Fetch response identified it. If the leader does not have it,
    * the partition fails with SNAPSHOT_NOT_FOUND (98).
    *
+   * Type SnapshotId, versions 0+.
    * See {@linkcode FetchSnapshotRequestPartitionSnapshot.snapshotId}.
    */
   snapshotId: FetchSnapshotRequestSnapshotIdInit;
@@ -236,6 +241,7 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
    * Where to start reading, in bytes: 0 at first, and then the number of bytes received so far. A
    * value outside the snapshot fails with POSITION_OUT_OF_RANGE (99).
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchSnapshotRequestPartitionSnapshot.position}.
    */
   position: bigint;
@@ -243,6 +249,7 @@ export interface FetchSnapshotRequestPartitionSnapshotInit {
    * The ID of the sender's metadata log directory. Together with `replicaId`, it lets the leader
    * recognize a voter (KIP-853).
    *
+   * Type uuid, versions 1+, tag 0 in 1+, ignorable.
    * See {@linkcode FetchSnapshotRequestPartitionSnapshot.replicaDirectoryId}.
    */
   replicaDirectoryId?: string | undefined;
@@ -279,12 +286,14 @@ export interface FetchSnapshotRequestTopicSnapshotInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode FetchSnapshotRequestTopicSnapshot.name}.
    */
   name: string;
   /**
    * Must have exactly one entry, because the metadata log has only one partition.
    *
+   * Type []PartitionSnapshot, versions 0+.
    * See {@linkcode FetchSnapshotRequestTopicSnapshot.partitions}.
    */
   partitions: readonly FetchSnapshotRequestPartitionSnapshotInit[];
@@ -353,6 +362,7 @@ export interface FetchSnapshotRequestInit {
    * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
    * See {@linkcode FetchSnapshotRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
@@ -360,6 +370,7 @@ export interface FetchSnapshotRequestInit {
    * The `node.id` of the sender, or -1 if it has none. The leader counts a request from a voter as
    * evidence that the voter is still reachable.
    *
+   * Type int32, versions 0+, default -1, entity type brokerId.
    * See {@linkcode FetchSnapshotRequest.replicaId}.
    */
   replicaId?: number | undefined;
@@ -367,12 +378,14 @@ export interface FetchSnapshotRequestInit {
    * The largest chunk to return, in bytes. The limit is strict, so a chunk can end in the middle of
    * a record batch.
    *
+   * Type int32, versions 0+, default 2147483647.
    * See {@linkcode FetchSnapshotRequest.maxBytes}.
    */
   maxBytes?: number | undefined;
   /**
    * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
    *
+   * Type []TopicSnapshot, versions 0+.
    * See {@linkcode FetchSnapshotRequest.topics}.
    */
   topics: readonly FetchSnapshotRequestTopicSnapshotInit[];
@@ -671,6 +684,7 @@ export interface FetchSnapshotResponseSnapshotIdInit {
    * The first offset that the snapshot does not cover, from which the replica resumes fetching
    * after it has loaded the snapshot.
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchSnapshotResponseSnapshotId.endOffset}.
    */
   endOffset: bigint;
@@ -678,6 +692,7 @@ export interface FetchSnapshotResponseSnapshotIdInit {
    * The leader epoch of the last record that the snapshot covers, which can be older than the
    * current epoch.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchSnapshotResponseSnapshotId.epoch}.
    */
   epoch: number;
@@ -717,6 +732,7 @@ export interface FetchSnapshotResponseLeaderIdAndEpochInit {
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderId}.
    */
   leaderId: number;
@@ -724,6 +740,7 @@ export interface FetchSnapshotResponseLeaderIdAndEpochInit {
    * The responding node's current epoch. If it is higher than the epoch in the request, the replica
    * moves to it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchSnapshotResponseLeaderIdAndEpoch.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -805,6 +822,7 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.index}.
    */
   index: number;
@@ -812,6 +830,7 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
    * 0 if a chunk was returned. Errors include SNAPSHOT_NOT_FOUND (98), POSITION_OUT_OF_RANGE (99),
    * NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) and UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int16, versions 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.errorCode}.
    */
   errorCode?: number | undefined;
@@ -819,6 +838,7 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
    * The snapshot that the chunk belongs to, which is the one that was requested. It is meaningful
    * only if `errorCode` is 0.
    *
+   * Type SnapshotId, versions 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.snapshotId}.
    */
   snapshotId: FetchSnapshotResponseSnapshotIdInit;
@@ -826,6 +846,7 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
    * The responding node's view of the leadership, from which the replica learns of a new leader or
    * epoch.
    *
+   * Type LeaderIdAndEpoch, versions 0+, tag 0 in 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.currentLeader}.
    */
   currentLeader?: FetchSnapshotResponseLeaderIdAndEpochInit | undefined;
@@ -833,12 +854,14 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
    * The length of the whole snapshot, in bytes. The download is complete when `position` plus the
    * length of the chunk equals it.
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.size}.
    */
   size: bigint;
   /**
    * Where this chunk starts within the snapshot, in bytes. It equals the position in the request.
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.position}.
    */
   position: bigint;
@@ -846,6 +869,7 @@ export interface FetchSnapshotResponsePartitionSnapshotInit {
    * Raw bytes of the snapshot file, which can start or end in the middle of a record batch.
    * Concatenate the chunks before decoding them.
    *
+   * Type records, versions 0+.
    * See {@linkcode FetchSnapshotResponsePartitionSnapshot.unalignedRecords}.
    */
   unalignedRecords: Uint8Array | null;
@@ -882,12 +906,14 @@ export interface FetchSnapshotResponseTopicSnapshotInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode FetchSnapshotResponseTopicSnapshot.name}.
    */
   name: string;
   /**
    * A single entry, with the result for the only partition of the metadata log.
    *
+   * Type []PartitionSnapshot, versions 0+.
    * See {@linkcode FetchSnapshotResponseTopicSnapshot.partitions}.
    */
   partitions: readonly FetchSnapshotResponsePartitionSnapshotInit[];
@@ -934,6 +960,7 @@ export interface FetchSnapshotResponseNodeEndpointInit {
   /**
    * The node that this address belongs to, which is the one in `leaderId`.
    *
+   * Type int32, versions 1+, entity type brokerId.
    * See {@linkcode FetchSnapshotResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
@@ -941,6 +968,7 @@ export interface FetchSnapshotResponseNodeEndpointInit {
    * The leader's host name or IP address, for the listener with the same name as the one that
    * received the request.
    *
+   * Type string, versions 1+.
    * See {@linkcode FetchSnapshotResponseNodeEndpoint.host}.
    */
   host: string;
@@ -948,6 +976,7 @@ export interface FetchSnapshotResponseNodeEndpointInit {
    * The leader's TCP port, for the listener with the same name as the one that received the
    * request.
    *
+   * Type uint16, versions 1+.
    * See {@linkcode FetchSnapshotResponseNodeEndpoint.port}.
    */
   port: number;
@@ -1016,6 +1045,7 @@ export interface FetchSnapshotResponseInit {
    * A delay imposed by a quota, in milliseconds. Kafka does not throttle snapshot downloads, so it
    * is 0.
    *
+   * Type int32, versions 0+, ignorable.
    * See {@linkcode FetchSnapshotResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -1023,12 +1053,14 @@ export interface FetchSnapshotResponseInit {
    * An error for the whole request, such as INCONSISTENT_CLUSTER_ID (104) or
    * CLUSTER_AUTHORIZATION_FAILED (31). If it is 0, check the error code of the partition too.
    *
+   * Type int16, versions 0+.
    * See {@linkcode FetchSnapshotResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
+   * Type []TopicSnapshot, versions 0+.
    * See {@linkcode FetchSnapshotResponse.topics}.
    */
   topics: readonly FetchSnapshotResponseTopicSnapshotInit[];
@@ -1036,6 +1068,7 @@ export interface FetchSnapshotResponseInit {
    * The address of the leader that `leaderId` names, so that the sender can fetch from it
    * (KIP-853). It is empty if the leader or its address is not known.
    *
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    * See {@linkcode FetchSnapshotResponse.nodeEndpoints}.
    */
   nodeEndpoints?: readonly FetchSnapshotResponseNodeEndpointInit[] | undefined;

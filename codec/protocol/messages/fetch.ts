@@ -148,6 +148,7 @@ export interface FetchRequestReplicaStateInit {
    * The node ID of the follower, or -1 for a consumer. The leader treats a follower's `fetchOffset`
    * as its replication progress.
    *
+   * Type int32, versions 15+, default -1, entity type brokerId.
    * See {@linkcode FetchRequestReplicaState.replicaId}.
    */
   replicaId?: number | undefined;
@@ -155,6 +156,7 @@ export interface FetchRequestReplicaStateInit {
    * The follower's broker epoch, or -1 if it has none. It prevents a broker that has restarted, and
    * may have lost data, from joining the ISR on the basis of an earlier fetch (KIP-903).
    *
+   * Type int64, versions 15+, default -1.
    * See {@linkcode FetchRequestReplicaState.replicaEpoch}.
    */
   replicaEpoch?: bigint | undefined;
@@ -248,6 +250,7 @@ export interface FetchRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchRequestPartition.partition}.
    */
   partition: number;
@@ -256,6 +259,7 @@ export interface FetchRequestPartitionInit {
    * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
    * UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int32, versions 9+, default -1, ignorable.
    * See {@linkcode FetchRequestPartition.currentLeaderEpoch}.
    */
   currentLeaderEpoch?: number | undefined;
@@ -264,6 +268,7 @@ export interface FetchRequestPartitionInit {
    * which can include earlier records. An offset outside the log fails with OFFSET_OUT_OF_RANGE
    * (1).
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchRequestPartition.fetchOffset}.
    */
   fetchOffset: bigint;
@@ -272,6 +277,7 @@ export interface FetchRequestPartitionInit {
    * the check. If the two logs have diverged, the leader returns `divergingEpoch` instead of
    * records.
    *
+   * Type int32, versions 12+, default -1.
    * See {@linkcode FetchRequestPartition.lastFetchedEpoch}.
    */
   lastFetchedEpoch?: number | undefined;
@@ -279,6 +285,7 @@ export interface FetchRequestPartitionInit {
    * The earliest offset in the follower's own log, from which the leader computes the low watermark
    * for DeleteRecords. Consumers send -1.
    *
+   * Type int64, versions 5+, default -1, ignorable.
    * See {@linkcode FetchRequestPartition.logStartOffset}.
    */
   logStartOffset?: bigint | undefined;
@@ -287,6 +294,7 @@ export interface FetchRequestPartitionInit {
    * `max.partition.fetch.bytes`. From version 3, the first batch in the response is returned even
    * if it is larger.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchRequestPartition.partitionMaxBytes}.
    */
   partitionMaxBytes: number;
@@ -294,6 +302,7 @@ export interface FetchRequestPartitionInit {
    * The ID of a KRaft follower's metadata log directory, which together with its node ID identifies
    * it in the quorum (KIP-853). Other fetchers leave it as the zero UUID.
    *
+   * Type uuid, versions 17+, tag 0 in 17+, ignorable.
    * See {@linkcode FetchRequestPartition.replicaDirectoryId}.
    */
   replicaDirectoryId?: string | undefined;
@@ -301,6 +310,7 @@ export interface FetchRequestPartitionInit {
    * The high watermark that a KRaft follower knows, or -1 if it knows none. The leader responds at
    * once if its own is higher (KIP-1166). The default, the largest int64, disables this.
    *
+   * Type int64, versions 18+, tag 1 in 18+, default 9223372036854775807, ignorable.
    * See {@linkcode FetchRequestPartition.highWatermark}.
    */
   highWatermark?: bigint | undefined;
@@ -346,6 +356,7 @@ export interface FetchRequestTopicInit {
   /**
    * The name of the topic to read. From version 13, `topicId` replaces it.
    *
+   * Type string, versions 0-12, ignorable, entity type topicName.
    * See {@linkcode FetchRequestTopic.topic}.
    */
   topic?: string | undefined;
@@ -353,6 +364,7 @@ export interface FetchRequestTopicInit {
    * The topic to read, by the UUID that Metadata returns (KIP-516). It replaces `topic`. An ID that
    * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
    *
+   * Type uuid, versions 13+, ignorable.
    * See {@linkcode FetchRequestTopic.topicId}.
    */
   topicId?: string | undefined;
@@ -361,6 +373,7 @@ export interface FetchRequestTopicInit {
    * reaches `maxBytes`, so a client without a session should rotate the order to avoid starving
    * partitions.
    *
+   * Type []FetchPartition, versions 0+.
    * See {@linkcode FetchRequestTopic.partitions}.
    */
   partitions: readonly FetchRequestPartitionInit[];
@@ -408,6 +421,7 @@ export interface FetchRequestForgottenTopicInit {
    * The name of the topic whose partitions leave the session. From version 13, `topicId` replaces
    * it.
    *
+   * Type string, versions 7-12, ignorable, entity type topicName.
    * See {@linkcode FetchRequestForgottenTopic.topic}.
    */
   topic?: string | undefined;
@@ -415,12 +429,14 @@ export interface FetchRequestForgottenTopicInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 13+, ignorable.
    * See {@linkcode FetchRequestForgottenTopic.topicId}.
    */
   topicId?: string | undefined;
   /**
    * The numbers of the partitions that the broker should stop returning in this session.
    *
+   * Type []int32, versions 7+.
    * See {@linkcode FetchRequestForgottenTopic.partitions}.
    */
   partitions: readonly number[];
@@ -570,6 +586,7 @@ export interface FetchRequestInit {
    * Set by KRaft nodes that fetch the metadata log, so that a node of another cluster rejects the
    * request with INCONSISTENT_CLUSTER_ID (104). Null skips the check, and is what consumers send.
    *
+   * Type string, versions 12+, nullable in 12+, tag 0 in 12+, default null, ignorable.
    * See {@linkcode FetchRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
@@ -577,6 +594,7 @@ export interface FetchRequestInit {
    * -1 for a consumer, or the node ID of a follower, which requires CLUSTER_ACTION permission and
    * can read past the high watermark. From version 15, `replicaState` replaces it.
    *
+   * Type int32, versions 0-14, default -1, entity type brokerId.
    * See {@linkcode FetchRequest.replicaId}.
    */
   replicaId?: number | undefined;
@@ -584,6 +602,7 @@ export interface FetchRequestInit {
    * Identifies the follower that is fetching, and replaces the top-level `replicaId` (KIP-903).
    * Consumers leave it at its defaults.
    *
+   * Type ReplicaState, versions 15+, tag 1 in 15+.
    * See {@linkcode FetchRequest.replicaState}.
    */
   replicaState?: FetchRequestReplicaStateInit | undefined;
@@ -591,6 +610,7 @@ export interface FetchRequestInit {
    * How long the broker may hold the request while less than `minBytes` is available, in
    * milliseconds. With 0, it responds at once. The Java consumer sends `fetch.max.wait.ms`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchRequest.maxWaitMs}.
    */
   maxWaitMs: number;
@@ -599,6 +619,7 @@ export interface FetchRequestInit {
    * passed. Larger values trade latency for fewer requests. The Java consumer sends
    * `fetch.min.bytes`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchRequest.minBytes}.
    */
   minBytes: number;
@@ -607,6 +628,7 @@ export interface FetchRequestInit {
    * lowers it to its own config of that name. The first batch of the first partition with data is
    * returned even if it is larger (KIP-74).
    *
+   * Type int32, versions 3+, default 2147483647, ignorable.
    * See {@linkcode FetchRequest.maxBytes}.
    */
   maxBytes?: number | undefined;
@@ -615,6 +637,7 @@ export interface FetchRequestInit {
    * READ_COMMITTED (1), it reads up to the last stable offset and must drop aborted records itself,
    * using `abortedTransactions`.
    *
+   * Type int8, versions 4+, default 0, ignorable.
    * See {@linkcode FetchRequest.isolationLevel}.
    */
   isolationLevel?: number | undefined;
@@ -622,6 +645,7 @@ export interface FetchRequestInit {
    * The fetch session that an earlier response returned, or 0 for none (KIP-227). An incremental
    * fetch in a session that was evicted fails with FETCH_SESSION_ID_NOT_FOUND (70).
    *
+   * Type int32, versions 7+, default 0, ignorable.
    * See {@linkcode FetchRequest.sessionId}.
    */
   sessionId?: number | undefined;
@@ -630,6 +654,7 @@ export interface FetchRequestInit {
    * close the session in `sessionId`. Incremental fetches count up from 1, and a wrong number fails
    * with INVALID_FETCH_SESSION_EPOCH (71).
    *
+   * Type int32, versions 7+, default -1, ignorable.
    * See {@linkcode FetchRequest.sessionEpoch}.
    */
   sessionEpoch?: number | undefined;
@@ -637,6 +662,7 @@ export interface FetchRequestInit {
    * What to read, grouped by topic. A full fetch lists every partition. An incremental fetch lists
    * only those that are new to the session or whose fields, such as `fetchOffset`, have changed.
    *
+   * Type []FetchTopic, versions 0+.
    * See {@linkcode FetchRequest.topics}.
    */
   topics: readonly FetchRequestTopicInit[];
@@ -644,6 +670,7 @@ export interface FetchRequestInit {
    * The partitions to remove from the fetch session, for example because they were revoked, paused
    * or moved to another broker. It has no effect in a full fetch.
    *
+   * Type []ForgottenTopic, versions 7+.
    * See {@linkcode FetchRequest.forgottenTopicsData}.
    */
   forgottenTopicsData?: readonly FetchRequestForgottenTopicInit[] | undefined;
@@ -651,6 +678,7 @@ export interface FetchRequestInit {
    * The consumer's `client.rack` config, or empty if it is not set. A leader with a
    * `replica.selector.class` uses it to choose a nearby `preferredReadReplica` (KIP-392).
    *
+   * Type string, versions 11+, default "", ignorable.
    * See {@linkcode FetchRequest.rackId}.
    */
   rackId?: string | undefined;
@@ -1122,6 +1150,7 @@ export interface FetchResponseEpochEndOffsetInit {
    * The latest epoch in the leader's log that is not greater than `lastFetchedEpoch`, or -1 if the
    * logs have not diverged.
    *
+   * Type int32, versions 12+, default -1.
    * See {@linkcode FetchResponseEpochEndOffset.epoch}.
    */
   epoch?: number | undefined;
@@ -1129,6 +1158,7 @@ export interface FetchResponseEpochEndOffsetInit {
    * The offset at which `epoch` ends in the leader's log, exclusive, or -1 if the logs have not
    * diverged. The follower must discard at least everything from this offset on.
    *
+   * Type int64, versions 12+, default -1.
    * See {@linkcode FetchResponseEpochEndOffset.endOffset}.
    */
   endOffset?: bigint | undefined;
@@ -1168,6 +1198,7 @@ export interface FetchResponseLeaderIdAndEpochInit {
    * The node ID of the leader to fetch from instead, or -1 if none is known. From version 16, its
    * address is in `nodeEndpoints`.
    *
+   * Type int32, versions 12+, default -1, entity type brokerId.
    * See {@linkcode FetchResponseLeaderIdAndEpoch.leaderId}.
    */
   leaderId?: number | undefined;
@@ -1175,6 +1206,7 @@ export interface FetchResponseLeaderIdAndEpochInit {
    * The epoch of that leader, or -1 if unknown. A client should switch only if this is newer than
    * the epoch in its own metadata.
    *
+   * Type int32, versions 12+, default -1.
    * See {@linkcode FetchResponseLeaderIdAndEpoch.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -1211,12 +1243,14 @@ export interface FetchResponseSnapshotIdInit {
    * The offset after the last record that the snapshot covers, where fetching resumes. It is -1 if
    * no snapshot is needed.
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode FetchResponseSnapshotId.endOffset}.
    */
   endOffset?: bigint | undefined;
   /**
    * The leader epoch of the last record that the snapshot covers, or -1 if no snapshot is needed.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode FetchResponseSnapshotId.epoch}.
    */
   epoch?: number | undefined;
@@ -1256,6 +1290,7 @@ export interface FetchResponseAbortedTransactionInit {
    * The producer whose transaction was aborted. Drop its transactional batches from `firstOffset`
    * up to its next abort marker.
    *
+   * Type int64, versions 4+, entity type producerId.
    * See {@linkcode FetchResponseAbortedTransaction.producerId}.
    */
   producerId: bigint;
@@ -1263,6 +1298,7 @@ export interface FetchResponseAbortedTransactionInit {
    * Where the aborted transaction starts in this partition. It can be lower than the offset that
    * was fetched.
    *
+   * Type int64, versions 4+.
    * See {@linkcode FetchResponseAbortedTransaction.firstOffset}.
    */
   firstOffset: bigint;
@@ -1385,6 +1421,7 @@ export interface FetchResponsePartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode FetchResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -1393,6 +1430,7 @@ export interface FetchResponsePartitionDataInit {
    * TOPIC_AUTHORIZATION_FAILED (29), FENCED_LEADER_EPOCH (74), UNKNOWN_LEADER_EPOCH (75) and
    * UNKNOWN_TOPIC_ID (100).
    *
+   * Type int16, versions 0+.
    * See {@linkcode FetchResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1400,6 +1438,7 @@ export interface FetchResponsePartitionDataInit {
    * The offset after the last record that all in-sync replicas have, or -1 if unknown. Consumers
    * can read only below it, and their lag under READ_UNCOMMITTED is the distance to it.
    *
+   * Type int64, versions 0+.
    * See {@linkcode FetchResponsePartitionData.highWatermark}.
    */
   highWatermark: bigint;
@@ -1407,6 +1446,7 @@ export interface FetchResponsePartitionDataInit {
    * The first offset of the earliest open transaction, or the high watermark if that is lower or no
    * transaction is open. READ_COMMITTED consumers can read only below it. It is -1 if unknown.
    *
+   * Type int64, versions 4+, default -1, ignorable.
    * See {@linkcode FetchResponsePartitionData.lastStableOffset}.
    */
   lastStableOffset?: bigint | undefined;
@@ -1414,6 +1454,7 @@ export interface FetchResponsePartitionDataInit {
    * The earliest offset that can still be fetched, or -1 if unknown. Retention and DeleteRecords
    * advance it.
    *
+   * Type int64, versions 5+, default -1, ignorable.
    * See {@linkcode FetchResponsePartitionData.logStartOffset}.
    */
   logStartOffset?: bigint | undefined;
@@ -1421,6 +1462,7 @@ export interface FetchResponsePartitionDataInit {
    * Set instead of records if `lastFetchedEpoch` and `fetchOffset` do not match the leader's log.
    * The follower truncates its log accordingly and fetches again.
    *
+   * Type EpochEndOffset, versions 12+, tag 0 in 12+.
    * See {@linkcode FetchResponsePartitionData.divergingEpoch}.
    */
   divergingEpoch?: FetchResponseEpochEndOffsetInit | undefined;
@@ -1429,6 +1471,7 @@ export interface FetchResponsePartitionDataInit {
    * 16, brokers set it with NOT_LEADER_OR_FOLLOWER (6) and FENCED_LEADER_EPOCH (74) to redirect the
    * client (KIP-951).
    *
+   * Type LeaderIdAndEpoch, versions 12+, tag 1 in 12+.
    * See {@linkcode FetchResponsePartitionData.currentLeader}.
    */
   currentLeader?: FetchResponseLeaderIdAndEpochInit | undefined;
@@ -1436,6 +1479,7 @@ export interface FetchResponsePartitionDataInit {
    * Set by a KRaft leader if the follower must load a snapshot, typically because the log no longer
    * contains `fetchOffset`. The follower downloads it with FetchSnapshot (KIP-630).
    *
+   * Type SnapshotId, versions 12+, tag 2 in 12+.
    * See {@linkcode FetchResponsePartitionData.snapshotId}.
    */
   snapshotId?: FetchResponseSnapshotIdInit | undefined;
@@ -1444,6 +1488,7 @@ export interface FetchResponsePartitionDataInit {
    * possibly some later ones; otherwise null or empty. Their records are still in `records`, and
    * the consumer must drop them.
    *
+   * Type []AbortedTransaction, versions 4+, nullable in 4+, ignorable.
    * See {@linkcode FetchResponsePartitionData.abortedTransactions}.
    */
   abortedTransactions?: readonly FetchResponseAbortedTransactionInit[] | null | undefined;
@@ -1451,6 +1496,7 @@ export interface FetchResponsePartitionDataInit {
    * The node ID of the follower that the consumer should fetch this partition from instead, or -1
    * to stay with this broker (KIP-392). If it is set, no records are returned.
    *
+   * Type int32, versions 11+, default -1, entity type brokerId.
    * See {@linkcode FetchResponsePartitionData.preferredReadReplica}.
    */
   preferredReadReplica?: number | undefined;
@@ -1459,6 +1505,7 @@ export interface FetchResponsePartitionDataInit {
    * none. Skip records below `fetchOffset` in the first batch, and ignore a last batch that the
    * size limit cut short.
    *
+   * Type records, versions 0+, nullable in 0+.
    * See {@linkcode FetchResponsePartitionData.records}.
    */
   records: Uint8Array | null;
@@ -1507,6 +1554,7 @@ export interface FetchResponseFetchableTopicResponseInit {
    * The name of the topic that was read. From version 13, `topicId` replaces it, and the client
    * must map that to a name itself.
    *
+   * Type string, versions 0-12, ignorable, entity type topicName.
    * See {@linkcode FetchResponseFetchableTopicResponse.topic}.
    */
   topic?: string | undefined;
@@ -1514,6 +1562,7 @@ export interface FetchResponseFetchableTopicResponseInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 13+, ignorable.
    * See {@linkcode FetchResponseFetchableTopicResponse.topicId}.
    */
   topicId?: string | undefined;
@@ -1521,6 +1570,7 @@ export interface FetchResponseFetchableTopicResponseInit {
    * The records and offsets of each partition, or its error. An entry can have no records even
    * though more are available, if earlier partitions used up `maxBytes`.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode FetchResponseFetchableTopicResponse.partitions}.
    */
   partitions: readonly FetchResponsePartitionDataInit[];
@@ -1573,24 +1623,28 @@ export interface FetchResponseNodeEndpointInit {
   /**
    * The ID by which `currentLeader.leaderId` refers to this node.
    *
+   * Type int32, versions 16+, entity type brokerId.
    * See {@linkcode FetchResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 16+.
    * See {@linkcode FetchResponseNodeEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 16+.
    * See {@linkcode FetchResponseNodeEndpoint.port}.
    */
   port: number;
   /**
    * The node's `broker.rack` config, or null if it is not set.
    *
+   * Type string, versions 16+, nullable in 16+, default null.
    * See {@linkcode FetchResponseNodeEndpoint.rack}.
    */
   rack?: string | null | undefined;
@@ -1678,6 +1732,7 @@ export interface FetchResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode FetchResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -1686,6 +1741,7 @@ export interface FetchResponseInit {
    * INVALID_FETCH_SESSION_EPOCH (71) or FETCH_SESSION_TOPIC_ID_ERROR (106), start a new session
    * with a full fetch.
    *
+   * Type int16, versions 7+, ignorable.
    * See {@linkcode FetchResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1694,6 +1750,7 @@ export interface FetchResponseInit {
    * broker's cache is full or a full fetch was throttled, and the next fetch must then be a full
    * one.
    *
+   * Type int32, versions 7+, default 0.
    * See {@linkcode FetchResponse.sessionId}.
    */
   sessionId?: number | undefined;
@@ -1702,6 +1759,7 @@ export interface FetchResponseInit {
    * partitions that have no records, no error and no change to their offsets. It is empty if the
    * fetch was throttled.
    *
+   * Type []FetchableTopicResponse, versions 0+.
    * See {@linkcode FetchResponse.responses}.
    */
   responses: readonly FetchResponseFetchableTopicResponseInit[];
@@ -1709,6 +1767,7 @@ export interface FetchResponseInit {
    * The addresses of the nodes that `currentLeader` fields refer to, so that the client can reach a
    * new leader without a Metadata request (KIP-951).
    *
+   * Type []NodeEndpoint, versions 16+, tag 0 in 16+.
    * See {@linkcode FetchResponse.nodeEndpoints}.
    */
   nodeEndpoints?: readonly FetchResponseNodeEndpointInit[] | undefined;

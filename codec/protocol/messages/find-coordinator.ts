@@ -166,6 +166,7 @@ export interface FindCoordinatorRequestInit {
    * The group ID or transactional ID to look up, according to `keyType`. From version 4,
    * `coordinatorKeys` replaces it.
    *
+   * Type string, versions 0-3.
    * See {@linkcode FindCoordinatorRequest.key}.
    */
   key?: string | undefined;
@@ -174,6 +175,7 @@ export interface FindCoordinatorRequestInit {
    * SHARE (2). Share group members use GROUP; SHARE is for brokers that access share partition
    * state.
    *
+   * Type int8, versions 1+, default 0.
    * See {@linkcode FindCoordinatorRequest.keyType}.
    */
   keyType?: number | undefined;
@@ -181,6 +183,7 @@ export interface FindCoordinatorRequestInit {
    * The group IDs or transactional IDs to look up, which need not exist yet. For SHARE (2), each
    * key has the form `groupId:topicId:partition`.
    *
+   * Type []string, versions 4+.
    * See {@linkcode FindCoordinatorRequest.coordinatorKeys}.
    */
   coordinatorKeys?: readonly string[] | undefined;
@@ -357,6 +360,7 @@ export interface FindCoordinatorResponseCoordinatorInit {
   /**
    * The entry of `coordinatorKeys` that this result belongs to.
    *
+   * Type string, versions 4+.
    * See {@linkcode FindCoordinatorResponseCoordinator.key}.
    */
   key: string;
@@ -364,6 +368,7 @@ export interface FindCoordinatorResponseCoordinatorInit {
    * The broker to send requests for this key to, until it returns NOT_COORDINATOR (16) or becomes
    * unreachable. It is -1 if no coordinator was found.
    *
+   * Type int32, versions 4+, entity type brokerId.
    * See {@linkcode FindCoordinatorResponseCoordinator.nodeId}.
    */
   nodeId: number;
@@ -371,6 +376,7 @@ export interface FindCoordinatorResponseCoordinatorInit {
    * The host name or IP address that the coordinator advertises for the listener that received the
    * request. It is empty if there is an error.
    *
+   * Type string, versions 4+.
    * See {@linkcode FindCoordinatorResponseCoordinator.host}.
    */
   host: string;
@@ -378,6 +384,7 @@ export interface FindCoordinatorResponseCoordinatorInit {
    * The TCP port that the coordinator advertises for the listener that received the request, or -1
    * if no coordinator was found.
    *
+   * Type int32, versions 4+.
    * See {@linkcode FindCoordinatorResponseCoordinator.port}.
    */
   port: number;
@@ -385,6 +392,7 @@ export interface FindCoordinatorResponseCoordinatorInit {
    * 0 if the coordinator was found. Errors include COORDINATOR_NOT_AVAILABLE (15), which is
    * retriable, GROUP_AUTHORIZATION_FAILED (30) and TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
    *
+   * Type int16, versions 4+.
    * See {@linkcode FindCoordinatorResponseCoordinator.errorCode}.
    */
   errorCode?: number | undefined;
@@ -392,6 +400,7 @@ export interface FindCoordinatorResponseCoordinatorInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 4+, nullable in 4+, ignorable.
    * See {@linkcode FindCoordinatorResponseCoordinator.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -490,6 +499,7 @@ export interface FindCoordinatorResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode FindCoordinatorResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -497,6 +507,7 @@ export interface FindCoordinatorResponseInit {
    * 0 if the coordinator was found. Errors include COORDINATOR_NOT_AVAILABLE (15), which is
    * retriable, GROUP_AUTHORIZATION_FAILED (30) and TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
    *
+   * Type int16, versions 0-3.
    * See {@linkcode FindCoordinatorResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -504,6 +515,7 @@ export interface FindCoordinatorResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 1-3, nullable in 1-3, ignorable.
    * See {@linkcode FindCoordinatorResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -511,6 +523,7 @@ export interface FindCoordinatorResponseInit {
    * The broker to send requests for this key to, until it returns NOT_COORDINATOR (16) or becomes
    * unreachable. It is -1 if no coordinator was found.
    *
+   * Type int32, versions 0-3, entity type brokerId.
    * See {@linkcode FindCoordinatorResponse.nodeId}.
    */
   nodeId?: number | undefined;
@@ -518,6 +531,7 @@ export interface FindCoordinatorResponseInit {
    * The host name or IP address that the coordinator advertises for the listener that received the
    * request. It is empty if there is an error.
    *
+   * Type string, versions 0-3.
    * See {@linkcode FindCoordinatorResponse.host}.
    */
   host?: string | undefined;
@@ -525,6 +539,7 @@ export interface FindCoordinatorResponseInit {
    * The TCP port that the coordinator advertises for the listener that received the request, or -1
    * if no coordinator was found.
    *
+   * Type int32, versions 0-3.
    * See {@linkcode FindCoordinatorResponse.port}.
    */
   port?: number | undefined;
@@ -532,6 +547,7 @@ export interface FindCoordinatorResponseInit {
    * One result for each entry of `coordinatorKeys`, including those that failed. It replaces the
    * top-level fields of older versions.
    *
+   * Type []Coordinator, versions 4+.
    * See {@linkcode FindCoordinatorResponse.coordinators}.
    */
   coordinators?: readonly FindCoordinatorResponseCoordinatorInit[] | undefined;

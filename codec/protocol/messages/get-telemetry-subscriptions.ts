@@ -145,6 +145,7 @@ export interface GetTelemetrySubscriptionsRequestInit {
    * The zero UUID in a client's first request, which makes the broker generate an ID. Later
    * requests, to any broker, send the ID that was returned.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsRequest.clientInstanceId}.
    */
   clientInstanceId: string;
@@ -342,6 +343,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -349,6 +351,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * 0 on success, even if no subscription matches. It is THROTTLING_QUOTA_EXCEEDED (89) if the
    * client repeated the request before the push interval had passed.
    *
+   * Type int16, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -356,6 +359,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * The ID that labels this client's metrics, newly generated if the request had the zero UUID. The
    * client keeps it until it closes and uses it with all brokers.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.clientInstanceId}.
    */
   clientInstanceId: string;
@@ -363,6 +367,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * A checksum of the subscription, which the client repeats in PushTelemetry so that the broker
    * can detect that the subscription has changed.
    *
+   * Type int32, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.subscriptionId}.
    */
   subscriptionId: number;
@@ -370,6 +375,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * The codecs that the client may use in PushTelemetry, most preferred first: 1 for gzip, 2 for
    * snappy, 3 for lz4 and 4 for zstd. Uncompressed metrics are always accepted.
    *
+   * Type []int8, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.acceptedCompressionTypes}.
    */
   acceptedCompressionTypes: readonly number[];
@@ -377,6 +383,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * How long to wait between pushes, in milliseconds. It is the lowest `interval.ms` of the
    * matching subscriptions, and at most 5 minutes.
    *
+   * Type int32, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.pushIntervalMs}.
    */
   pushIntervalMs: number;
@@ -384,6 +391,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * The largest `metrics` payload that the broker accepts, in bytes, from its `telemetry.max.bytes`
    * config. A larger one fails with TELEMETRY_TOO_LARGE (118).
    *
+   * Type int32, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.telemetryMaxBytes}.
    */
   telemetryMaxBytes: number;
@@ -391,6 +399,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * True if counters must be reported as the change since the previous push, and false if as
    * running totals. Apache Kafka returns true on success.
    *
+   * Type bool, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.deltaTemporality}.
    */
   deltaTemporality: boolean;
@@ -398,6 +407,7 @@ export interface GetTelemetrySubscriptionsResponseInit {
    * Prefixes of the names of the metrics to push. A single `*` selects all metrics. An empty list
    * selects none, and the client requests its subscription again after `pushIntervalMs`.
    *
+   * Type []string, versions 0+.
    * See {@linkcode GetTelemetrySubscriptionsResponse.requestedMetrics}.
    */
   requestedMetrics: readonly string[];

@@ -99,6 +99,7 @@ export interface GroupMetadataKeyInit {
    * The group ID, such as a consumer's `group.id` config. Its hash determines the partition of
    * `__consumer_offsets`, and so the coordinator.
    *
+   * Type string, versions 0.
    * See {@linkcode GroupMetadataKey.group}.
    */
   group: string;

@@ -173,6 +173,7 @@ export interface GroupMetadataValueMemberMetadataInit {
    * The ID that the coordinator assigned in JoinGroup: the client ID, or a static member's instance
    * ID, followed by a hyphen and a UUID.
    *
+   * Type string, versions 0+.
    * See {@linkcode GroupMetadataValueMemberMetadata.memberId}.
    */
   memberId: string;
@@ -180,6 +181,7 @@ export interface GroupMetadataValueMemberMetadataInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 3+, nullable in 3+, default null, ignorable.
    * See {@linkcode GroupMetadataValueMemberMetadata.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -187,12 +189,14 @@ export interface GroupMetadataValueMemberMetadataInit {
    * The `client.id` from the header of the member's JoinGroup request. DescribeGroups reports it,
    * and it need not be unique.
    *
+   * Type string, versions 0+.
    * See {@linkcode GroupMetadataValueMemberMetadata.clientId}.
    */
   clientId: string;
   /**
    * The IP address from which the member joined, in Java's format, such as `/10.0.0.7`.
    *
+   * Type string, versions 0+.
    * See {@linkcode GroupMetadataValueMemberMetadata.clientHost}.
    */
   clientHost: string;
@@ -200,6 +204,7 @@ export interface GroupMetadataValueMemberMetadataInit {
    * How long the member may take to rejoin in a rebalance, in milliseconds, which is a consumer's
    * `max.poll.interval.ms`. If it is -1 or absent, `sessionTimeout` applies.
    *
+   * Type int32, versions 1+, default -1, ignorable.
    * See {@linkcode GroupMetadataValueMemberMetadata.rebalanceTimeout}.
    */
   rebalanceTimeout?: number | undefined;
@@ -207,6 +212,7 @@ export interface GroupMetadataValueMemberMetadataInit {
    * How long the member may go without a heartbeat before it is removed, in milliseconds. It comes
    * from its `session.timeout.ms` config.
    *
+   * Type int32, versions 0+.
    * See {@linkcode GroupMetadataValueMemberMetadata.sessionTimeout}.
    */
   sessionTimeout: number;
@@ -214,6 +220,7 @@ export interface GroupMetadataValueMemberMetadataInit {
    * The metadata that the member sent in JoinGroup for the selected protocol. For consumers, it is
    * an int16 version and a ConsumerProtocolSubscription.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode GroupMetadataValueMemberMetadata.subscription}.
    */
   subscription: Uint8Array;
@@ -221,6 +228,7 @@ export interface GroupMetadataValueMemberMetadataInit {
    * What the leader sent for this member in SyncGroup, or empty if it sent nothing. For consumers,
    * it is an int16 version and a ConsumerProtocolAssignment.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode GroupMetadataValueMemberMetadata.assignment}.
    */
   assignment: Uint8Array;
@@ -309,6 +317,7 @@ export interface GroupMetadataValueInit {
    * The kind of group, such as `consumer` or `connect`, which determines the format of
    * subscriptions and assignments. It is empty if no member has completed a join.
    *
+   * Type string, versions 0+.
    * See {@linkcode GroupMetadataValue.protocolType}.
    */
   protocolType: string;
@@ -316,6 +325,7 @@ export interface GroupMetadataValueInit {
    * Increases with each rebalance. The coordinator rejects heartbeats and commits from another
    * generation with ILLEGAL_GENERATION (22).
    *
+   * Type int32, versions 0+.
    * See {@linkcode GroupMetadataValue.generation}.
    */
   generation: number;
@@ -323,12 +333,14 @@ export interface GroupMetadataValueInit {
    * The protocol that the coordinator selected from those that all members support. For consumers
    * it is an assignor's name, such as `range`. It is null for an empty group.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode GroupMetadataValue.protocol}.
    */
   protocol: string | null;
   /**
    * The member ID of the member that computes the assignment, or null if the group is empty.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode GroupMetadataValue.leader}.
    */
   leader: string | null;
@@ -336,6 +348,7 @@ export interface GroupMetadataValueInit {
    * When the group last changed state, in milliseconds since the Unix epoch, or -1 if it is not
    * known. An empty group's offsets expire `offsets.retention.minutes` after this time (KIP-211).
    *
+   * Type int64, versions 2+, default -1, ignorable.
    * See {@linkcode GroupMetadataValue.currentStateTimestamp}.
    */
   currentStateTimestamp?: bigint | undefined;
@@ -343,6 +356,7 @@ export interface GroupMetadataValueInit {
    * Every member of this generation. The coordinator loads the group as Stable if there are any,
    * and otherwise as Empty.
    *
+   * Type []MemberMetadata, versions 0+.
    * See {@linkcode GroupMetadataValue.members}.
    */
   members: readonly GroupMetadataValueMemberMetadataInit[];

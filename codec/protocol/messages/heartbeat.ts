@@ -145,6 +145,7 @@ export interface HeartbeatRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode HeartbeatRequest.groupId}.
    */
   groupId: string;
@@ -152,6 +153,7 @@ export interface HeartbeatRequestInit {
    * The generation from the member's latest JoinGroup response. If the group has moved to another
    * generation, the request fails with ILLEGAL_GENERATION (22).
    *
+   * Type int32, versions 0+.
    * See {@linkcode HeartbeatRequest.generationId}.
    */
   generationId: number;
@@ -159,6 +161,7 @@ export interface HeartbeatRequestInit {
    * The ID that JoinGroup assigned to the member. If the coordinator has removed the member, for
    * example after a session timeout, the request fails with UNKNOWN_MEMBER_ID (25).
    *
+   * Type string, versions 0+.
    * See {@linkcode HeartbeatRequest.memberId}.
    */
   memberId: string;
@@ -166,6 +169,7 @@ export interface HeartbeatRequestInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 3+, nullable in 3+, default null.
    * See {@linkcode HeartbeatRequest.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -290,6 +294,7 @@ export interface HeartbeatResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode HeartbeatResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -297,6 +302,7 @@ export interface HeartbeatResponseInit {
    * 0 if the member can continue. Errors include NOT_COORDINATOR (16), ILLEGAL_GENERATION (22),
    * UNKNOWN_MEMBER_ID (25), REBALANCE_IN_PROGRESS (27) and FENCED_INSTANCE_ID (82), which is fatal.
    *
+   * Type int16, versions 0+.
    * See {@linkcode HeartbeatResponse.errorCode}.
    */
   errorCode?: number | undefined;

@@ -151,6 +151,7 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
   /**
    * The key of the config, such as `retention.ms`, or the name of the logger for resource type 8.
    *
+   * Type string, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.name}.
    */
   name: string;
@@ -159,6 +160,7 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
    * (2) and `SUBTRACT` (3) add and remove items, and fail with INVALID_CONFIG (40) on a config that
    * is not a list.
    *
+   * Type int8, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.configOperation}.
    */
   configOperation: number;
@@ -166,6 +168,7 @@ export interface IncrementalAlterConfigsRequestAlterableConfigInit {
    * The new value as a string, or the comma-separated items to append or subtract. `DELETE` ignores
    * it, and is the only operation that accepts null.
    *
+   * Type string, versions 0+, nullable in 0+, secret.
    * See {@linkcode IncrementalAlterConfigsRequestAlterableConfig.value}.
    */
   value: string | null;
@@ -215,6 +218,7 @@ export interface IncrementalAlterConfigsRequestAlterConfigsResourceInit {
    * A `ConfigResourceType`: 2 for a topic, 4 for a broker, 8 for a broker's loggers, 16 for a
    * client metrics subscription or 32 for a group. Log levels are lost when the broker restarts.
    *
+   * Type int8, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceType}.
    */
   resourceType: number;
@@ -223,6 +227,7 @@ export interface IncrementalAlterConfigsRequestAlterConfigsResourceInit {
    * be that of the receiving broker. For resource type 4, an empty string selects the defaults of
    * all brokers.
    *
+   * Type string, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.resourceName}.
    */
   resourceName: string;
@@ -230,6 +235,7 @@ export interface IncrementalAlterConfigsRequestAlterConfigsResourceInit {
    * The changes to apply, with at most one for each key. Configs that are not listed keep their
    * values.
    *
+   * Type []AlterableConfig, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequestAlterConfigsResource.configs}.
    */
   configs: readonly IncrementalAlterConfigsRequestAlterableConfigInit[];
@@ -282,12 +288,14 @@ export interface IncrementalAlterConfigsRequestInit {
    * The resources to change, each of which succeeds or fails as a whole. A resource that is listed
    * twice fails with INVALID_REQUEST (42).
    *
+   * Type []AlterConfigsResource, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequest.resources}.
    */
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResourceInit[];
   /**
    * Set this to true to check the changes and receive any errors without applying them.
    *
+   * Type bool, versions 0+.
    * See {@linkcode IncrementalAlterConfigsRequest.validateOnly}. Default: false.
    */
   validateOnly?: boolean | undefined;
@@ -540,6 +548,7 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit
    * UNKNOWN_TOPIC_OR_PARTITION (3), TOPIC_AUTHORIZATION_FAILED (29), and INVALID_REQUEST (42) for a
    * duplicate or a null value.
    *
+   * Type int16, versions 0+.
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -547,12 +556,14 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The `ConfigResourceType` from the request, such as 2 for a topic or 4 for a broker.
    *
+   * Type int8, versions 0+.
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.resourceType}.
    */
   resourceType: number;
@@ -560,6 +571,7 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit
    * The name from the request. Together with `resourceType`, it identifies the resource that this
    * result is for.
    *
+   * Type string, versions 0+.
    * See {@linkcode IncrementalAlterConfigsResponseAlterConfigsResourceResponse.resourceName}.
    */
   resourceName: string;
@@ -613,6 +625,7 @@ export interface IncrementalAlterConfigsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode IncrementalAlterConfigsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -620,6 +633,7 @@ export interface IncrementalAlterConfigsResponseInit {
    * One entry for each requested resource, including those that failed. Match them to the request
    * by `resourceType` and `resourceName`.
    *
+   * Type []AlterConfigsResourceResponse, versions 0+.
    * See {@linkcode IncrementalAlterConfigsResponse.responses}.
    */
   responses: readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponseInit[];

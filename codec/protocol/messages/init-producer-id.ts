@@ -188,6 +188,7 @@ export interface InitProducerIdRequestInit {
    * The producer's `transactional.id` config, or null for a producer that is only idempotent, which
    * always receives a new ID. An empty string fails with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+, nullable in 0+, entity type transactionalId.
    * See {@linkcode InitProducerIdRequest.transactionalId}. Default: null.
    */
   transactionalId?: string | null | undefined;
@@ -196,6 +197,7 @@ export interface InitProducerIdRequestInit {
    * than `transaction.max.timeout.ms` fails with INVALID_TRANSACTION_TIMEOUT (50). It is ignored
    * without a transactional ID.
    *
+   * Type int32, versions 0+.
    * See {@linkcode InitProducerIdRequest.transactionTimeoutMs}. Default: 60000.
    */
   transactionTimeoutMs?: number | undefined;
@@ -203,6 +205,7 @@ export interface InitProducerIdRequestInit {
    * -1 when the producer starts, or its current ID when it requests a new epoch to recover from an
    * error (KIP-360).
    *
+   * Type int64, versions 3+, default -1, entity type producerId.
    * See {@linkcode InitProducerIdRequest.producerId}.
    */
   producerId?: bigint | undefined;
@@ -211,6 +214,7 @@ export interface InitProducerIdRequestInit {
    * rejects an instance that has been replaced with PRODUCER_FENCED (90), or INVALID_PRODUCER_EPOCH
    * (47) before version 4.
    *
+   * Type int16, versions 3+, default -1.
    * See {@linkcode InitProducerIdRequest.producerEpoch}.
    */
   producerEpoch?: number | undefined;
@@ -219,6 +223,7 @@ export interface InitProducerIdRequestInit {
    * that they do not time out (KIP-939). It requires the broker's
    * `transaction.two.phase.commit.enable` and TWO_PHASE_COMMIT permission.
    *
+   * Type bool, versions 6+, default false.
    * See {@linkcode InitProducerIdRequest.enable2Pc}.
    */
   enable2Pc?: boolean | undefined;
@@ -227,6 +232,7 @@ export interface InitProducerIdRequestInit {
    * two-phase commit can be completed (KIP-939). Brokers up to Kafka 4.4 reject it with
    * UNSUPPORTED_VERSION (35).
    *
+   * Type bool, versions 6+, default false.
    * See {@linkcode InitProducerIdRequest.keepPreparedTxn}.
    */
   keepPreparedTxn?: boolean | undefined;
@@ -434,6 +440,7 @@ export interface InitProducerIdResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+, ignorable.
    * See {@linkcode InitProducerIdResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -442,6 +449,7 @@ export interface InitProducerIdResponseInit {
    * INVALID_TRANSACTION_TIMEOUT (50), CONCURRENT_TRANSACTIONS (51),
    * TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53) and PRODUCER_FENCED (90).
    *
+   * Type int16, versions 0+.
    * See {@linkcode InitProducerIdResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -449,6 +457,7 @@ export interface InitProducerIdResponseInit {
    * The ID to write in every record batch, or -1 if there is an error. A transactional ID keeps the
    * same producer ID until its epoch is exhausted or it expires.
    *
+   * Type int64, versions 0+, default -1, entity type producerId.
    * See {@linkcode InitProducerIdResponse.producerId}.
    */
   producerId?: bigint | undefined;
@@ -456,6 +465,7 @@ export interface InitProducerIdResponseInit {
    * The epoch to write in every record batch. It is 0 for a new producer ID, and increases each
    * time a transactional ID is initialized, which fences earlier instances.
    *
+   * Type int16, versions 0+.
    * See {@linkcode InitProducerIdResponse.producerEpoch}.
    */
   producerEpoch: number;
@@ -463,6 +473,7 @@ export interface InitProducerIdResponseInit {
    * The producer ID of the open transaction that `keepPreparedTxn` preserved, or -1 if there is
    * none (KIP-939). Brokers up to Kafka 4.4 always return -1.
    *
+   * Type int64, versions 6+, default -1, entity type producerId.
    * See {@linkcode InitProducerIdResponse.ongoingTxnProducerId}.
    */
   ongoingTxnProducerId?: bigint | undefined;
@@ -470,6 +481,7 @@ export interface InitProducerIdResponseInit {
    * The epoch of the open transaction that `keepPreparedTxn` preserved, or -1 if there is none.
    * Together with `ongoingTxnProducerId`, it identifies that transaction (KIP-939).
    *
+   * Type int16, versions 6+, default -1.
    * See {@linkcode InitProducerIdResponse.ongoingTxnProducerEpoch}.
    */
   ongoingTxnProducerEpoch?: number | undefined;

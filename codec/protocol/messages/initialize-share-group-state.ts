@@ -150,6 +150,7 @@ export interface InitializeShareGroupStateRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequestPartitionData.partition}.
    */
   partition: number;
@@ -157,6 +158,7 @@ export interface InitializeShareGroupStateRequestPartitionDataInit {
    * The epoch of the new state, which the group coordinator takes from the group epoch. A value
    * below the stored one fails with FENCED_STATE_EPOCH (124), and -1 skips the check.
    *
+   * Type int32, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequestPartitionData.stateEpoch}.
    */
   stateEpoch: number;
@@ -164,6 +166,7 @@ export interface InitializeShareGroupStateRequestPartitionDataInit {
    * The offset from which the group consumes, or -1 to let the partition leader choose it by the
    * group's `share.auto.offset.reset` config.
    *
+   * Type int64, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequestPartitionData.startOffset}.
    */
   startOffset: bigint;
@@ -203,6 +206,7 @@ export interface InitializeShareGroupStateRequestInitializeStateDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequestInitializeStateData.topicId}.
    */
   topicId: string;
@@ -210,6 +214,7 @@ export interface InitializeShareGroupStateRequestInitializeStateDataInit {
    * The partitions of this topic to initialize. Their stored delivery states and counts are
    * discarded.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequestInitializeStateData.partitions}.
    */
   partitions: readonly InitializeShareGroupStateRequestPartitionDataInit[];
@@ -261,6 +266,7 @@ export interface InitializeShareGroupStateRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequest.groupId}.
    */
   groupId: string;
@@ -268,6 +274,7 @@ export interface InitializeShareGroupStateRequestInit {
    * The partitions to initialize, grouped by topic ID. Each has its own share coordinator, which
    * FindCoordinator returns for `CoordinatorType.SHARE` and the key `groupId:topicId:partition`.
    *
+   * Type []InitializeStateData, versions 0+.
    * See {@linkcode InitializeShareGroupStateRequest.topics}.
    */
   topics: readonly InitializeShareGroupStateRequestInitializeStateDataInit[];
@@ -482,6 +489,7 @@ export interface InitializeShareGroupStateResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode InitializeShareGroupStateResponsePartitionResult.partition}.
    */
   partition: number;
@@ -489,6 +497,7 @@ export interface InitializeShareGroupStateResponsePartitionResultInit {
    * 0 if the state was stored. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16),
    * CLUSTER_AUTHORIZATION_FAILED (31) and FENCED_STATE_EPOCH (124).
    *
+   * Type int16, versions 0+.
    * See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -496,6 +505,7 @@ export interface InitializeShareGroupStateResponsePartitionResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode InitializeShareGroupStateResponsePartitionResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -534,12 +544,14 @@ export interface InitializeShareGroupStateResponseInitializeStateResultInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.topicId}.
    */
   topicId: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []PartitionResult, versions 0+.
    * See {@linkcode InitializeShareGroupStateResponseInitializeStateResult.partitions}.
    */
   partitions: readonly InitializeShareGroupStateResponsePartitionResultInit[];
@@ -582,6 +594,7 @@ export interface InitializeShareGroupStateResponseInit {
    * The outcome for each requested topic. It is empty if the request had an empty group ID, no
    * topics, or a topic without partitions.
    *
+   * Type []InitializeStateResult, versions 0+.
    * See {@linkcode InitializeShareGroupStateResponse.results}.
    */
   results: readonly InitializeShareGroupStateResponseInitializeStateResultInit[];

@@ -124,6 +124,7 @@ export interface JoinGroupRequestProtocolInit {
    * For a consumer, the name of a partition assignor, such as `range`, `roundrobin` or
    * `cooperative-sticky`.
    *
+   * Type string, versions 0+.
    * See {@linkcode JoinGroupRequestProtocol.name}.
    */
   name: string;
@@ -131,6 +132,7 @@ export interface JoinGroupRequestProtocolInit {
    * What the group leader receives about this member if this protocol is selected. For a consumer,
    * it is a ConsumerProtocolSubscription, prefixed with its version as an int16.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode JoinGroupRequestProtocol.metadata}.
    */
   metadata: Uint8Array;
@@ -240,6 +242,7 @@ export interface JoinGroupRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode JoinGroupRequest.groupId}.
    */
   groupId: string;
@@ -248,6 +251,7 @@ export interface JoinGroupRequestInit {
    * (`session.timeout.ms`). A value outside `group.min.session.timeout.ms` and
    * `group.max.session.timeout.ms` fails with INVALID_SESSION_TIMEOUT (26).
    *
+   * Type int32, versions 0+.
    * See {@linkcode JoinGroupRequest.sessionTimeoutMs}.
    */
   sessionTimeoutMs: number;
@@ -256,6 +260,7 @@ export interface JoinGroupRequestInit {
    * the largest value in the group. The Java consumer sends `max.poll.interval.ms`. Version 0 uses
    * the session timeout.
    *
+   * Type int32, versions 1+, default -1, ignorable.
    * See {@linkcode JoinGroupRequest.rebalanceTimeoutMs}.
    */
   rebalanceTimeoutMs?: number | undefined;
@@ -264,6 +269,7 @@ export interface JoinGroupRequestInit {
    * dynamic member's first join fails with MEMBER_ID_REQUIRED (79) and returns the ID to retry with
    * (KIP-394).
    *
+   * Type string, versions 0+.
    * See {@linkcode JoinGroupRequest.memberId}.
    */
   memberId: string;
@@ -271,6 +277,7 @@ export interface JoinGroupRequestInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 5+, nullable in 5+, default null.
    * See {@linkcode JoinGroupRequest.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -279,6 +286,7 @@ export interface JoinGroupRequestInit {
    * assignments. It must match that of the other members, or the join fails with
    * INCONSISTENT_GROUP_PROTOCOL (23).
    *
+   * Type string, versions 0+.
    * See {@linkcode JoinGroupRequest.protocolType}.
    */
   protocolType: string;
@@ -286,6 +294,7 @@ export interface JoinGroupRequestInit {
    * The assignment strategies that the member supports, most preferred first. At least one must be
    * supported by all other members, or the join fails with INCONSISTENT_GROUP_PROTOCOL (23).
    *
+   * Type []JoinGroupRequestProtocol, versions 0+.
    * See {@linkcode JoinGroupRequest.protocols}.
    */
   protocols: readonly JoinGroupRequestProtocolInit[];
@@ -293,6 +302,7 @@ export interface JoinGroupRequestInit {
    * Free text for the coordinator's log that explains what caused this join, or null (KIP-800). The
    * Java client truncates it to 255 characters.
    *
+   * Type string, versions 8+, nullable in 8+, default null, ignorable.
    * See {@linkcode JoinGroupRequest.reason}.
    */
   reason?: string | null | undefined;
@@ -478,6 +488,7 @@ export interface JoinGroupResponseMemberInit {
   /**
    * The ID under which the leader lists this member's assignment in SyncGroup.
    *
+   * Type string, versions 0+.
    * See {@linkcode JoinGroupResponseMember.memberId}.
    */
   memberId: string;
@@ -485,6 +496,7 @@ export interface JoinGroupResponseMemberInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode JoinGroupResponseMember.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -492,6 +504,7 @@ export interface JoinGroupResponseMemberInit {
    * The bytes that this member sent for the selected protocol. For a consumer, they are a
    * ConsumerProtocolSubscription, prefixed with its version as an int16.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode JoinGroupResponseMember.metadata}.
    */
   metadata: Uint8Array;
@@ -611,6 +624,7 @@ export interface JoinGroupResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 2+, ignorable.
    * See {@linkcode JoinGroupResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -619,6 +633,7 @@ export interface JoinGroupResponseInit {
    * UNKNOWN_MEMBER_ID (25), INVALID_SESSION_TIMEOUT (26), MEMBER_ID_REQUIRED (79) and
    * GROUP_MAX_SIZE_REACHED (81).
    *
+   * Type int16, versions 0+.
    * See {@linkcode JoinGroupResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -626,6 +641,7 @@ export interface JoinGroupResponseInit {
    * Increases with each rebalance of the group. The member sends it in SyncGroup, Heartbeat and
    * OffsetCommit to prove that it is up to date. It is -1 if the join failed.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode JoinGroupResponse.generationId}.
    */
   generationId?: number | undefined;
@@ -633,6 +649,7 @@ export interface JoinGroupResponseInit {
    * The group's protocol type, such as `consumer`, which the client should check against its own
    * (KIP-559). It can be null if there is an error.
    *
+   * Type string, versions 7+, nullable in 7+, default null, ignorable.
    * See {@linkcode JoinGroupResponse.protocolType}.
    */
   protocolType?: string | null | undefined;
@@ -640,6 +657,7 @@ export interface JoinGroupResponseInit {
    * The protocol, or assignor, that most members prefer among those that all support. If the join
    * failed, it is empty or, from version 7, can be null.
    *
+   * Type string, versions 0+, nullable in 7+.
    * See {@linkcode JoinGroupResponse.protocolName}.
    */
   protocolName: string | null;
@@ -647,6 +665,7 @@ export interface JoinGroupResponseInit {
    * The member ID of the group's leader. If it equals `memberId`, this member computes the
    * assignment and sends it in SyncGroup.
    *
+   * Type string, versions 0+.
    * See {@linkcode JoinGroupResponse.leader}.
    */
   leader: string;
@@ -654,6 +673,7 @@ export interface JoinGroupResponseInit {
    * True if a static leader rejoined a stable group (KIP-814). It receives `members` so that it can
    * monitor their topics, but sends SyncGroup without computing a new assignment.
    *
+   * Type bool, versions 9+, default false.
    * See {@linkcode JoinGroupResponse.skipAssignment}.
    */
   skipAssignment?: boolean | undefined;
@@ -661,6 +681,7 @@ export interface JoinGroupResponseInit {
    * The ID that the member must use in later requests to the group. It is also set with
    * MEMBER_ID_REQUIRED (79).
    *
+   * Type string, versions 0+.
    * See {@linkcode JoinGroupResponse.memberId}.
    */
   memberId: string;
@@ -668,6 +689,7 @@ export interface JoinGroupResponseInit {
    * All members of the new generation, including the leader, as input to the assignor. Only the
    * leader receives them; for the others, it is empty.
    *
+   * Type []JoinGroupResponseMember, versions 0+.
    * See {@linkcode JoinGroupResponse.members}.
    */
   members: readonly JoinGroupResponseMemberInit[];

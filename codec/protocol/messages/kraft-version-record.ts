@@ -113,6 +113,7 @@ export interface KRaftVersionRecordInit {
    * The version of this record's schema. It comes first, so that a reader can determine how to
    * decode the remaining fields.
    *
+   * Type int16, versions 0+.
    * See {@linkcode KRaftVersionRecord.version}.
    */
   version: number;
@@ -120,6 +121,7 @@ export interface KRaftVersionRecordInit {
    * 0 means that the voters are fixed by `controller.quorum.voters`. 1 means that they are stored
    * in a VotersRecord and can be changed while the cluster runs.
    *
+   * Type int16, versions 0+.
    * See {@linkcode KRaftVersionRecord.kRaftVersion}.
    */
   kRaftVersion: number;

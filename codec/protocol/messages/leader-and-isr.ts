@@ -231,12 +231,14 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0-1, ignorable, entity type topicName.
    * See {@linkcode LeaderAndIsrRequestPartitionState.topicName}.
    */
   topicName?: string | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrRequestPartitionState.partitionIndex}.
    */
   partitionIndex: number;
@@ -244,6 +246,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The epoch of the controller that last changed this partition's leader or ISR, which can be
    * older than that of the sender.
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrRequestPartitionState.controllerEpoch}.
    */
   controllerEpoch: number;
@@ -251,6 +254,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The ID of the broker that leads the partition, or -1 if none does. The receiver becomes the
    * leader if this is its own ID, and a follower otherwise.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequestPartitionState.leader}.
    */
   leader: number;
@@ -258,6 +262,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * Increases when the controller changes the partition's leadership. If it is older than the epoch
    * that the broker has, the entry fails with STALE_CONTROLLER_EPOCH (11).
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrRequestPartitionState.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -265,6 +270,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The broker IDs of the in-sync replicas. The leader advances the high watermark only over
    * records that all of them have.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequestPartitionState.isr}.
    */
   isr: readonly number[];
@@ -272,6 +278,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The version of the partition's state, which increases with each change of leader or ISR. The
    * leader includes it when it changes the ISR, so that a stale change is rejected.
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrRequestPartitionState.partitionEpoch}.
    */
   partitionEpoch: number;
@@ -279,6 +286,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The IDs of all brokers that are assigned a replica, with the preferred leader first. During a
    * reassignment, it includes both the old and the new replicas.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequestPartitionState.replicas}.
    */
   replicas: readonly number[];
@@ -286,6 +294,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The members of `replicas` that a reassignment in progress is adding (KIP-455). It is empty if
    * there is no reassignment.
    *
+   * Type []int32, versions 3+, ignorable, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequestPartitionState.addingReplicas}.
    */
   addingReplicas?: readonly number[] | undefined;
@@ -293,6 +302,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * The members of `replicas` that will be dropped when the reassignment in progress completes
    * (KIP-455). It is empty if there is no reassignment.
    *
+   * Type []int32, versions 3+, ignorable, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequestPartitionState.removingReplicas}.
    */
   removingReplicas?: readonly number[] | undefined;
@@ -300,6 +310,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * True if the replica is being created. Otherwise, a broker with an offline log directory does
    * not create a missing log, because the data could be in that directory (KIP-112).
    *
+   * Type bool, versions 1+, default false, ignorable.
    * See {@linkcode LeaderAndIsrRequestPartitionState.isNew}.
    */
   isNew?: boolean | undefined;
@@ -307,6 +318,7 @@ export interface LeaderAndIsrRequestPartitionStateInit {
    * 1 (RECOVERING) if the leader was chosen in an unclean election and has not yet reported that it
    * has recovered, and otherwise 0 (RECOVERED), as specified in KIP-704.
    *
+   * Type int8, versions 6+, default 0.
    * See {@linkcode LeaderAndIsrRequestPartitionState.leaderRecoveryState}.
    */
   leaderRecoveryState?: number | undefined;
@@ -354,6 +366,7 @@ export interface LeaderAndIsrRequestTopicStateInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 2+, entity type topicName.
    * See {@linkcode LeaderAndIsrRequestTopicState.topicName}.
    */
   topicName: string;
@@ -361,12 +374,14 @@ export interface LeaderAndIsrRequestTopicStateInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 5+, ignorable.
    * See {@linkcode LeaderAndIsrRequestTopicState.topicId}.
    */
   topicId?: string | undefined;
   /**
    * One entry for each partition of this topic that the broker must lead or follow.
    *
+   * Type []LeaderAndIsrPartitionState, versions 2+.
    * See {@linkcode LeaderAndIsrRequestTopicState.partitionStates}.
    */
   partitionStates: readonly LeaderAndIsrRequestPartitionStateInit[];
@@ -411,18 +426,21 @@ export interface LeaderAndIsrRequestLiveLeaderInit {
   /**
    * The ID by which the `leader` field of a partition refers to this broker.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequestLiveLeader.brokerId}.
    */
   brokerId: number;
   /**
    * The host name or IP address that the leader advertises on the inter-broker listener.
    *
+   * Type string, versions 0+.
    * See {@linkcode LeaderAndIsrRequestLiveLeader.hostName}.
    */
   hostName: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrRequestLiveLeader.port}.
    */
   port: number;
@@ -530,6 +548,7 @@ export interface LeaderAndIsrRequestInit {
    * The node ID of the active controller that sent the request, which the broker records in its
    * state change log.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode LeaderAndIsrRequest.controllerId}.
    */
   controllerId: number;
@@ -537,6 +556,7 @@ export interface LeaderAndIsrRequestInit {
    * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
    * (KIP-866).
    *
+   * Type bool, versions 7+, default false.
    * See {@linkcode LeaderAndIsrRequest.isKRaftController}.
    */
   isKRaftController?: boolean | undefined;
@@ -544,6 +564,7 @@ export interface LeaderAndIsrRequestInit {
    * Increases with each controller election. The broker rejects an epoch older than the latest that
    * it has seen with STALE_CONTROLLER_EPOCH (11).
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrRequest.controllerEpoch}.
    */
   controllerEpoch: number;
@@ -552,6 +573,7 @@ export interface LeaderAndIsrRequestInit {
    * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
    * KIP-380.
    *
+   * Type int64, versions 2+, default -1, ignorable.
    * See {@linkcode LeaderAndIsrRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -559,6 +581,7 @@ export interface LeaderAndIsrRequestInit {
    * 0 for unknown, 1 for incremental, or 2 for full, meaning that all of the broker's replicas are
    * listed. During a migration to KRaft, the broker treats logs that a full request omits as stray.
    *
+   * Type int8, versions 5+.
    * See {@linkcode LeaderAndIsrRequest.type}.
    */
   type?: number | undefined;
@@ -566,12 +589,14 @@ export interface LeaderAndIsrRequestInit {
    * The partition states as a flat list, in which each entry names its topic. Later versions use
    * `topicStates` instead.
    *
+   * Type []LeaderAndIsrPartitionState, versions 0-1.
    * See {@linkcode LeaderAndIsrRequest.ungroupedPartitionStates}.
    */
   ungroupedPartitionStates?: readonly LeaderAndIsrRequestPartitionStateInit[] | undefined;
   /**
    * The new state of partitions that have a replica on the receiving broker, grouped by topic.
    *
+   * Type []LeaderAndIsrTopicState, versions 2+.
    * See {@linkcode LeaderAndIsrRequest.topicStates}.
    */
   topicStates?: readonly LeaderAndIsrRequestTopicStateInit[] | undefined;
@@ -579,6 +604,7 @@ export interface LeaderAndIsrRequestInit {
    * The addresses of the live leaders of the listed partitions, on the inter-broker listener. Kafka
    * 3.9 brokers ignore them, and use the addresses from UpdateMetadata instead.
    *
+   * Type []LeaderAndIsrLiveLeader, versions 0+.
    * See {@linkcode LeaderAndIsrRequest.liveLeaders}.
    */
   liveLeaders: readonly LeaderAndIsrRequestLiveLeaderInit[];
@@ -958,12 +984,14 @@ export interface LeaderAndIsrResponsePartitionErrorInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0-4, ignorable, entity type topicName.
    * See {@linkcode LeaderAndIsrResponsePartitionError.topicName}.
    */
   topicName?: string | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderAndIsrResponsePartitionError.partitionIndex}.
    */
   partitionIndex: number;
@@ -971,6 +999,7 @@ export interface LeaderAndIsrResponsePartitionErrorInit {
    * 0 if the state was applied. Errors include STALE_CONTROLLER_EPOCH (11) for an outdated leader
    * epoch, KAFKA_STORAGE_ERROR (56) for an offline log directory, and INCONSISTENT_TOPIC_ID (103).
    *
+   * Type int16, versions 0+.
    * See {@linkcode LeaderAndIsrResponsePartitionError.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1009,12 +1038,14 @@ export interface LeaderAndIsrResponseTopicErrorInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 5+.
    * See {@linkcode LeaderAndIsrResponseTopicError.topicId}.
    */
   topicId: string;
   /**
    * The outcome for each partition of this topic, including those that succeeded.
    *
+   * Type []LeaderAndIsrPartitionError, versions 5+.
    * See {@linkcode LeaderAndIsrResponseTopicError.partitionErrors}.
    */
   partitionErrors: readonly LeaderAndIsrResponsePartitionErrorInit[];
@@ -1074,6 +1105,7 @@ export interface LeaderAndIsrResponseInit {
    * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
    * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
    *
+   * Type int16, versions 0+.
    * See {@linkcode LeaderAndIsrResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1081,12 +1113,14 @@ export interface LeaderAndIsrResponseInit {
    * The outcome for each partition, including those that succeeded. From version 5, `topics`
    * replaces it.
    *
+   * Type []LeaderAndIsrPartitionError, versions 0-4.
    * See {@linkcode LeaderAndIsrResponse.partitionErrors}.
    */
   partitionErrors?: readonly LeaderAndIsrResponsePartitionErrorInit[] | undefined;
   /**
    * The outcomes, grouped by topic ID. It replaces the top-level `partitionErrors`.
    *
+   * Type []LeaderAndIsrTopicError, versions 5+.
    * See {@linkcode LeaderAndIsrResponse.topics}.
    */
   topics?: readonly LeaderAndIsrResponseTopicErrorInit[] | undefined;

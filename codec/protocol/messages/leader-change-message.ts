@@ -118,6 +118,7 @@ export interface LeaderChangeMessageVoterInit {
   /**
    * The `node.id` config of a controller that votes in the quorum.
    *
+   * Type int32, versions 0+.
    * See {@linkcode LeaderChangeMessageVoter.voterId}.
    */
   voterId: number;
@@ -125,6 +126,7 @@ export interface LeaderChangeMessageVoterInit {
    * The `directory.id` of the voter's metadata log directory, which distinguishes it from a node
    * with the same ID and a different disk (KIP-853).
    *
+   * Type uuid, versions 1+.
    * See {@linkcode LeaderChangeMessageVoter.voterDirectoryId}.
    */
   voterDirectoryId?: string | undefined;
@@ -193,6 +195,7 @@ export interface LeaderChangeMessageInit {
    * The version of this record's schema. It comes first, so that a reader can determine how to
    * decode the remaining fields. Kafka 4.3 writes 0.
    *
+   * Type int16, versions 0+.
    * See {@linkcode LeaderChangeMessage.version}.
    */
   version: number;
@@ -200,12 +203,14 @@ export interface LeaderChangeMessageInit {
    * The node ID of the controller that won the election. Its epoch is the partition leader epoch of
    * the enclosing batch.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode LeaderChangeMessage.leaderId}.
    */
   leaderId: number;
   /**
    * All voters of the quorum at the start of the epoch, including the leader.
    *
+   * Type []Voter, versions 0+.
    * See {@linkcode LeaderChangeMessage.voters}.
    */
   voters: readonly LeaderChangeMessageVoterInit[];
@@ -213,6 +218,7 @@ export interface LeaderChangeMessageInit {
    * The voters whose votes the leader had received when it won, including itself. They are a
    * majority of `voters`.
    *
+   * Type []Voter, versions 0+.
    * See {@linkcode LeaderChangeMessage.grantingVoters}.
    */
   grantingVoters: readonly LeaderChangeMessageVoterInit[];

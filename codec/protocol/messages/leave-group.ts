@@ -130,6 +130,7 @@ export interface LeaveGroupRequestMemberIdentityInit {
    * The ID that JoinGroup assigned to the member, or empty to select a static member by
    * `groupInstanceId` alone.
    *
+   * Type string, versions 3+.
    * See {@linkcode LeaveGroupRequestMemberIdentity.memberId}. Default: "".
    */
   memberId?: string | undefined;
@@ -137,6 +138,7 @@ export interface LeaveGroupRequestMemberIdentityInit {
    * The `group.instance.id` of a static member, or null for a dynamic one. If `memberId` is also
    * set and is not the instance's current one, the entry fails with FENCED_INSTANCE_ID (82).
    *
+   * Type string, versions 3+, nullable in 3+, default null.
    * See {@linkcode LeaveGroupRequestMemberIdentity.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -144,6 +146,7 @@ export interface LeaveGroupRequestMemberIdentityInit {
    * Free text for the coordinator's log that explains the departure, or null (KIP-800). The Java
    * client truncates it to 255 characters.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode LeaveGroupRequestMemberIdentity.reason}.
    */
   reason?: string | null | undefined;
@@ -203,6 +206,7 @@ export interface LeaveGroupRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode LeaveGroupRequest.groupId}.
    */
   groupId: string;
@@ -210,12 +214,14 @@ export interface LeaveGroupRequestInit {
    * The ID that JoinGroup assigned to the member that is leaving. From version 3, `members`
    * replaces it.
    *
+   * Type string, versions 0-2.
    * See {@linkcode LeaveGroupRequest.memberId}.
    */
   memberId?: string | undefined;
   /**
    * The members to remove. A consumer lists only itself, and an admin client can list many.
    *
+   * Type []MemberIdentity, versions 3+.
    * See {@linkcode LeaveGroupRequest.members}.
    */
   members?: readonly LeaveGroupRequestMemberIdentityInit[] | undefined;
@@ -392,6 +398,7 @@ export interface LeaveGroupResponseMemberResponseInit {
    * The member that this result belongs to. It can be empty if the request selected the member by
    * `groupInstanceId` alone.
    *
+   * Type string, versions 3+.
    * See {@linkcode LeaveGroupResponseMemberResponse.memberId}.
    */
   memberId: string;
@@ -399,6 +406,7 @@ export interface LeaveGroupResponseMemberResponseInit {
    * The instance ID from the request. It is null if the request selected the member by `memberId`
    * alone, even if that member is static.
    *
+   * Type string, versions 3+, nullable in 3+.
    * See {@linkcode LeaveGroupResponseMemberResponse.groupInstanceId}.
    */
   groupInstanceId: string | null;
@@ -406,6 +414,7 @@ export interface LeaveGroupResponseMemberResponseInit {
    * 0 if the member was removed, UNKNOWN_MEMBER_ID (25) if it is not in the group, or
    * FENCED_INSTANCE_ID (82) if its instance ID now belongs to another member ID.
    *
+   * Type int16, versions 3+.
    * See {@linkcode LeaveGroupResponseMemberResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -466,6 +475,7 @@ export interface LeaveGroupResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode LeaveGroupResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -474,12 +484,14 @@ export interface LeaveGroupResponseInit {
    * (30), or 0. Before version 3, it also carries the member's own error, such as UNKNOWN_MEMBER_ID
    * (25).
    *
+   * Type int16, versions 0+.
    * See {@linkcode LeaveGroupResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The outcome for each member in the request. Check these even if the top-level `errorCode` is 0.
    *
+   * Type []MemberResponse, versions 3+.
    * See {@linkcode LeaveGroupResponse.members}.
    */
   members?: readonly LeaveGroupResponseMemberResponseInit[] | undefined;

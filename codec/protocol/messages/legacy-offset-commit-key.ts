@@ -136,6 +136,7 @@ export interface LegacyOffsetCommitKeyInit {
    * The ID of the group that the offset belongs to. Its hash determines the partition of
    * `__consumer_offsets`, and so the coordinator.
    *
+   * Type string, versions 0.
    * See {@linkcode LegacyOffsetCommitKey.group}.
    */
   group: string;
@@ -143,6 +144,7 @@ export interface LegacyOffsetCommitKeyInit {
    * The name of the consumed topic. When that topic is deleted, the coordinator deletes its
    * committed offsets.
    *
+   * Type string, versions 0.
    * See {@linkcode LegacyOffsetCommitKey.topic}.
    */
   topic: string;
@@ -150,6 +152,7 @@ export interface LegacyOffsetCommitKeyInit {
    * The index of the consumed partition, counted from 0. It is not the partition of
    * `__consumer_offsets` that holds this record.
    *
+   * Type int32, versions 0.
    * See {@linkcode LegacyOffsetCommitKey.partition}.
    */
   partition: number;

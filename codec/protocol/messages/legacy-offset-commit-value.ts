@@ -135,6 +135,7 @@ export interface LegacyOffsetCommitValueInit {
    * Where the group resumes: the offset of the next record to consume, which is usually one more
    * than that of the last one processed.
    *
+   * Type int64, versions 0.
    * See {@linkcode LegacyOffsetCommitValue.offset}.
    */
   offset: bigint;
@@ -142,6 +143,7 @@ export interface LegacyOffsetCommitValueInit {
    * Text that the client attached to the commit, or empty. OffsetFetch returns it unchanged, and
    * `offset.metadata.max.bytes` limits its size.
    *
+   * Type string, versions 0.
    * See {@linkcode LegacyOffsetCommitValue.metadata}.
    */
   metadata: string;
@@ -149,6 +151,7 @@ export interface LegacyOffsetCommitValueInit {
    * When the offset was committed, in milliseconds since the Unix epoch. The coordinator uses it to
    * expire the offset.
    *
+   * Type int64, versions 0.
    * See {@linkcode LegacyOffsetCommitValue.commitTimestamp}.
    */
   commitTimestamp: bigint;

@@ -151,6 +151,7 @@ export interface ListConfigResourcesRequestInit {
    * `CLIENT_METRICS` (16) or `GROUP` (32). An empty list selects all of them, and any other value
    * fails with UNSUPPORTED_VERSION (35).
    *
+   * Type []int8, versions 1+.
    * See {@linkcode ListConfigResourcesRequest.resourceTypes}.
    */
   resourceTypes?: readonly number[] | undefined;
@@ -280,6 +281,7 @@ export interface ListConfigResourcesResponseConfigResourceInit {
    * The name to pass to DescribeConfigs: a topic name, a group ID, the name of a client metrics
    * subscription, or a node ID in decimal for a broker or its loggers.
    *
+   * Type string, versions 0+.
    * See {@linkcode ListConfigResourcesResponseConfigResource.resourceName}.
    */
   resourceName: string;
@@ -287,6 +289,7 @@ export interface ListConfigResourcesResponseConfigResourceInit {
    * A `ConfigResourceType`: `TOPIC` (2), `BROKER` (4), `BROKER_LOGGER` (8), `CLIENT_METRICS` (16)
    * or `GROUP` (32). In version 0, every resource is `CLIENT_METRICS`.
    *
+   * Type int8, versions 1+, default 16, ignorable.
    * See {@linkcode ListConfigResourcesResponseConfigResource.resourceType}.
    */
   resourceType?: number | undefined;
@@ -347,6 +350,7 @@ export interface ListConfigResourcesResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ListConfigResourcesResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -354,6 +358,7 @@ export interface ListConfigResourcesResponseInit {
    * 0 on success, CLUSTER_AUTHORIZATION_FAILED (31) if the client is not authorized, or
    * UNSUPPORTED_VERSION (35) if the broker cannot list one of the requested types.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ListConfigResourcesResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -361,6 +366,7 @@ export interface ListConfigResourcesResponseInit {
    * The resources of the requested types. Topics and brokers are listed even if they have only
    * default configs, but a group is listed only if configs have been set for it.
    *
+   * Type []ConfigResource, versions 0+.
    * See {@linkcode ListConfigResourcesResponse.configResources}.
    */
   configResources: readonly ListConfigResourcesResponseConfigResourceInit[];

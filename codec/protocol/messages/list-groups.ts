@@ -132,6 +132,7 @@ export interface ListGroupsRequestInit {
    * Selects only groups in one of these states, such as `Stable` or `Empty`, ignoring case. An
    * empty list selects every state.
    *
+   * Type []string, versions 4+.
    * See {@linkcode ListGroupsRequest.statesFilter}.
    */
   statesFilter?: readonly string[] | undefined;
@@ -139,6 +140,7 @@ export interface ListGroupsRequestInit {
    * Selects only groups of one of these types, ignoring case: `classic`, `consumer`, `share` or
    * `streams`. An empty list selects every type. A group must match both filters.
    *
+   * Type []string, versions 5+.
    * See {@linkcode ListGroupsRequest.typesFilter}.
    */
   typesFilter?: readonly string[] | undefined;
@@ -291,6 +293,7 @@ export interface ListGroupsResponseListedGroupInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode ListGroupsResponseListedGroup.groupId}.
    */
   groupId: string;
@@ -299,6 +302,7 @@ export interface ListGroupsResponseListedGroupInit {
    * that only stores offsets. Both classic and KIP-848 consumer groups have `consumer`; `groupType`
    * distinguishes them.
    *
+   * Type string, versions 0+.
    * See {@linkcode ListGroupsResponseListedGroup.protocolType}.
    */
   protocolType: string;
@@ -307,6 +311,7 @@ export interface ListGroupsResponseListedGroupInit {
    * `PreparingRebalance` or `CompletingRebalance`, and a consumer group in `Assigning` or
    * `Reconciling`.
    *
+   * Type string, versions 4+, ignorable.
    * See {@linkcode ListGroupsResponseListedGroup.groupState}.
    */
   groupState?: string | undefined;
@@ -314,6 +319,7 @@ export interface ListGroupsResponseListedGroupInit {
    * The group's membership protocol: `classic`, `consumer` (KIP-848), `share` (KIP-932) or
    * `streams` (KIP-1071). It determines which API describes the group.
    *
+   * Type string, versions 5+, ignorable.
    * See {@linkcode ListGroupsResponseListedGroup.groupType}.
    */
   groupType?: string | undefined;
@@ -375,6 +381,7 @@ export interface ListGroupsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode ListGroupsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -383,6 +390,7 @@ export interface ListGroupsResponseInit {
    * COORDINATOR_NOT_AVAILABLE (15). Missing permissions shorten the list instead of causing an
    * error.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ListGroupsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -390,6 +398,7 @@ export interface ListGroupsResponseInit {
    * The matching groups, in no particular order. Without DESCRIBE permission on the cluster, only
    * those that the client may describe are included.
    *
+   * Type []ListedGroup, versions 0+.
    * See {@linkcode ListGroupsResponse.groups}.
    */
   groups: readonly ListGroupsResponseListedGroupInit[];

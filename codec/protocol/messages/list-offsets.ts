@@ -145,6 +145,7 @@ export interface ListOffsetsRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ListOffsetsRequestPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -153,6 +154,7 @@ export interface ListOffsetsRequestPartitionInit {
    * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
    * UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int32, versions 4+, default -1, ignorable.
    * See {@linkcode ListOffsetsRequestPartition.currentLeaderEpoch}.
    */
   currentLeaderEpoch?: number | undefined;
@@ -161,6 +163,7 @@ export interface ListOffsetsRequestPartitionInit {
    * `OffsetSpec`: LATEST (-1), EARLIEST (-2), MAX_TIMESTAMP (-3, from version 7), EARLIEST_LOCAL
    * (-4, from 8), LATEST_TIERED (-5, from 9) or EARLIEST_PENDING_UPLOAD (-6, from 11).
    *
+   * Type int64, versions 0+.
    * See {@linkcode ListOffsetsRequestPartition.timestamp}.
    */
   timestamp: bigint;
@@ -168,6 +171,7 @@ export interface ListOffsetsRequestPartitionInit {
    * How many entries `oldStyleOffsets` may have at most. Later versions always return a single
    * offset.
    *
+   * Type int32, versions 0, default 1.
    * See {@linkcode ListOffsetsRequestPartition.maxNumOffsets}.
    */
   maxNumOffsets?: number | undefined;
@@ -205,6 +209,7 @@ export interface ListOffsetsRequestTopicInit {
    * The topic to search. If it does not exist, its partitions fail with UNKNOWN_TOPIC_OR_PARTITION
    * (3).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ListOffsetsRequestTopic.name}.
    */
   name: string;
@@ -212,6 +217,7 @@ export interface ListOffsetsRequestTopicInit {
    * One lookup for each partition. A partition that is listed twice fails with INVALID_REQUEST
    * (42), so finding both ends of a log takes two requests.
    *
+   * Type []ListOffsetsPartition, versions 0+.
    * See {@linkcode ListOffsetsRequestTopic.partitions}.
    */
   partitions: readonly ListOffsetsRequestPartitionInit[];
@@ -282,6 +288,7 @@ export interface ListOffsetsRequestInit {
    * `isolationLevel`, so 0 is wrong for a client. -2 is for debugging, and lets a follower respond
    * too.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode ListOffsetsRequest.replicaId}. Default: -1.
    */
   replicaId?: number | undefined;
@@ -289,12 +296,14 @@ export interface ListOffsetsRequestInit {
    * An `IsolationLevel`, which determines where the log ends for this lookup: at the high watermark
    * with READ_UNCOMMITTED (0), and at the last stable offset with READ_COMMITTED (1).
    *
+   * Type int8, versions 2+.
    * See {@linkcode ListOffsetsRequest.isolationLevel}.
    */
   isolationLevel?: number | undefined;
   /**
    * The lookups to perform, grouped by topic. Each requires DESCRIBE permission on its topic.
    *
+   * Type []ListOffsetsTopic, versions 0+.
    * See {@linkcode ListOffsetsRequest.topics}.
    */
   topics: readonly ListOffsetsRequestTopicInit[];
@@ -302,6 +311,7 @@ export interface ListOffsetsRequestInit {
    * How long the broker waits for lookups in tiered storage, in milliseconds (KIP-1075). With 0 or
    * less, it uses `remote.list.offsets.request.timeout.ms`. Local lookups ignore it.
    *
+   * Type int32, versions 10+, ignorable.
    * See {@linkcode ListOffsetsRequest.timeoutMs}.
    */
   timeoutMs?: number | undefined;
@@ -570,6 +580,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ListOffsetsResponsePartitionResponse.partitionIndex}.
    */
   partitionIndex: number;
@@ -577,6 +588,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
    * 0 on success, even if no record matched. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
    * NOT_LEADER_OR_FOLLOWER (6), FENCED_LEADER_EPOCH (74) and OFFSET_NOT_AVAILABLE (78).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ListOffsetsResponsePartitionResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -584,6 +596,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
    * Up to `maxNumOffsets` offsets in descending order. A search by time returns only segment
    * boundaries, chosen by the modification times of the segment files.
    *
+   * Type []int64, versions 0.
    * See {@linkcode ListOffsetsResponsePartitionResponse.oldStyleOffsets}.
    */
   oldStyleOffsets?: readonly bigint[] | undefined;
@@ -591,6 +604,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
    * The timestamp of the record that was found, in milliseconds since the Unix epoch. It is -1 if
    * there is none, and for every `OffsetSpec` except MAX_TIMESTAMP (-3).
    *
+   * Type int64, versions 1+, default -1.
    * See {@linkcode ListOffsetsResponsePartitionResponse.timestamp}.
    */
   timestamp?: bigint | undefined;
@@ -598,6 +612,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
    * The offset that was found, or -1 if no record matched or there is an error. For LATEST (-1), it
    * is the end of the readable log, not the offset of the last record.
    *
+   * Type int64, versions 1+, default -1.
    * See {@linkcode ListOffsetsResponsePartitionResponse.offset}.
    */
   offset?: bigint | undefined;
@@ -605,6 +620,7 @@ export interface ListOffsetsResponsePartitionResponseInit {
    * The leader epoch that belongs to `offset`, or -1 if unknown. A consumer keeps it with its
    * position to detect log truncation later (KIP-320).
    *
+   * Type int32, versions 4+, default -1.
    * See {@linkcode ListOffsetsResponsePartitionResponse.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -643,12 +659,14 @@ export interface ListOffsetsResponseTopicResponseInit {
    * The topic as it was named in the request. Match results to the request by this name, and not by
    * position.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ListOffsetsResponseTopicResponse.name}.
    */
   name: string;
   /**
    * The result of each lookup. Finding no matching record is not an error: `offset` is then -1.
    *
+   * Type []ListOffsetsPartitionResponse, versions 0+.
    * See {@linkcode ListOffsetsResponseTopicResponse.partitions}.
    */
   partitions: readonly ListOffsetsResponsePartitionResponseInit[];
@@ -704,6 +722,7 @@ export interface ListOffsetsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 2+, ignorable.
    * See {@linkcode ListOffsetsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -711,6 +730,7 @@ export interface ListOffsetsResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []ListOffsetsTopicResponse, versions 0+.
    * See {@linkcode ListOffsetsResponse.topics}.
    */
   topics: readonly ListOffsetsResponseTopicResponseInit[];

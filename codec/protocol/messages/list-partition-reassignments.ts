@@ -141,6 +141,7 @@ export interface ListPartitionReassignmentsRequestTopicsInit {
   /**
    * The name of a topic to check. One that does not exist is ignored without an error.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ListPartitionReassignmentsRequestTopics.name}.
    */
   name: string;
@@ -148,6 +149,7 @@ export interface ListPartitionReassignmentsRequestTopicsInit {
    * The numbers of the partitions to check. Unknown partitions are ignored, and an empty list
    * selects none.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ListPartitionReassignmentsRequestTopics.partitionIndexes}.
    */
   partitionIndexes: readonly number[];
@@ -197,6 +199,7 @@ export interface ListPartitionReassignmentsRequestInit {
   /**
    * How long the client is prepared to wait, in milliseconds. The KRaft controller does not use it.
    *
+   * Type int32, versions 0+, default 60000.
    * See {@linkcode ListPartitionReassignmentsRequest.timeoutMs}.
    */
   timeoutMs?: number | undefined;
@@ -204,6 +207,7 @@ export interface ListPartitionReassignmentsRequestInit {
    * The partitions to check, grouped by topic, or null for all reassignments in the cluster. An
    * empty list returns none.
    *
+   * Type []ListPartitionReassignmentsTopics, versions 0+, nullable in 0+, default null.
    * See {@linkcode ListPartitionReassignmentsRequest.topics}.
    */
   topics?: readonly ListPartitionReassignmentsRequestTopicsInit[] | null | undefined;
@@ -386,6 +390,7 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentI
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.partitionIndex}.
    */
   partitionIndex: number;
@@ -393,6 +398,7 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentI
    * The node IDs of all current replicas, including those that are being added or removed. The
    * target is this list without `removingReplicas`.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.replicas}.
    */
   replicas: readonly number[];
@@ -400,6 +406,7 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentI
    * The node IDs of the brokers that are gaining a replica. They stay in this list until the whole
    * reassignment finishes, even if they are already in sync.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.addingReplicas}.
    */
   addingReplicas: readonly number[];
@@ -407,6 +414,7 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentI
    * The node IDs of the brokers that lose their replica when the reassignment finishes. Until then,
    * they continue to replicate and can lead.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode ListPartitionReassignmentsResponseOngoingPartitionReassignment.removingReplicas}.
    */
   removingReplicas: readonly number[];
@@ -443,12 +451,14 @@ export interface ListPartitionReassignmentsResponseOngoingTopicReassignmentInit 
   /**
    * The name of a topic that has at least one partition being reassigned.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.name}.
    */
   name: string;
   /**
    * One entry for each selected partition whose reassignment has not finished.
    *
+   * Type []OngoingPartitionReassignment, versions 0+.
    * See {@linkcode ListPartitionReassignmentsResponseOngoingTopicReassignment.partitions}.
    */
   partitions: readonly ListPartitionReassignmentsResponseOngoingPartitionReassignmentInit[];
@@ -519,6 +529,7 @@ export interface ListPartitionReassignmentsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ListPartitionReassignmentsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -526,6 +537,7 @@ export interface ListPartitionReassignmentsResponseInit {
    * 0 on success, even if nothing is being reassigned. Errors include CLUSTER_AUTHORIZATION_FAILED
    * (31) and NOT_CONTROLLER (41).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ListPartitionReassignmentsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -533,12 +545,14 @@ export interface ListPartitionReassignmentsResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ListPartitionReassignmentsResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The reassignments in progress, grouped by topic. Requested topics that have none are left out.
    *
+   * Type []OngoingTopicReassignment, versions 0+.
    * See {@linkcode ListPartitionReassignmentsResponse.topics}.
    */
   topics: readonly ListPartitionReassignmentsResponseOngoingTopicReassignmentInit[];

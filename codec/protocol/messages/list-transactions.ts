@@ -171,6 +171,7 @@ export interface ListTransactionsRequestInit {
    * `Ongoing`, `PrepareCommit`, `PrepareAbort`, `CompleteCommit`, `CompleteAbort` or
    * `PrepareEpochFence`.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ListTransactionsRequest.stateFilters}. Default: empty.
    */
   stateFilters?: readonly string[] | undefined;
@@ -178,6 +179,7 @@ export interface ListTransactionsRequestInit {
    * Includes only transactional IDs whose current producer ID is in this list. An empty list
    * disables the filter.
    *
+   * Type []int64, versions 0+, entity type producerId.
    * See {@linkcode ListTransactionsRequest.producerIdFilters}. Default: empty.
    */
   producerIdFilters?: readonly bigint[] | undefined;
@@ -186,6 +188,7 @@ export interface ListTransactionsRequestInit {
    * (KIP-994). Finished transactions and IDs that have started none pass too, so combine it with
    * `stateFilters` to find open ones.
    *
+   * Type int64, versions 1+, default -1.
    * See {@linkcode ListTransactionsRequest.durationFilter}.
    */
   durationFilter?: bigint | undefined;
@@ -193,6 +196,7 @@ export interface ListTransactionsRequestInit {
    * A regular expression in RE2/J syntax that the whole transactional ID must match, or null or
    * empty for all (KIP-1152). An invalid one fails with INVALID_REGULAR_EXPRESSION (128).
    *
+   * Type string, versions 2+, nullable in 2+, default null.
    * See {@linkcode ListTransactionsRequest.transactionalIdPattern}.
    */
   transactionalIdPattern?: string | null | undefined;
@@ -367,6 +371,7 @@ export interface ListTransactionsResponseTransactionStateInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 0+, entity type transactionalId.
    * See {@linkcode ListTransactionsResponseTransactionState.transactionalId}.
    */
   transactionalId: string;
@@ -374,6 +379,7 @@ export interface ListTransactionsResponseTransactionStateInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode ListTransactionsResponseTransactionState.producerId}.
    */
   producerId: bigint;
@@ -381,6 +387,7 @@ export interface ListTransactionsResponseTransactionStateInit {
    * The stage of the latest transaction: `Empty`, `Ongoing`, `PrepareCommit`, `PrepareAbort`,
    * `CompleteCommit`, `CompleteAbort` or `PrepareEpochFence`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ListTransactionsResponseTransactionState.transactionState}.
    */
   transactionState: string;
@@ -451,6 +458,7 @@ export interface ListTransactionsResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ListTransactionsResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -459,6 +467,7 @@ export interface ListTransactionsResponseInit {
    * partition of `__transaction_state`, COORDINATOR_NOT_AVAILABLE (15) and
    * INVALID_REGULAR_EXPRESSION (128).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ListTransactionsResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -466,6 +475,7 @@ export interface ListTransactionsResponseInit {
    * The entries of `stateFilters` that this broker does not recognize. They match nothing and do
    * not cause an error.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ListTransactionsResponse.unknownStateFilters}.
    */
   unknownStateFilters: readonly string[];
@@ -473,6 +483,7 @@ export interface ListTransactionsResponseInit {
    * One entry for each matching transactional ID, including those without an open transaction, in
    * no particular order. IDs that the client may not describe are left out.
    *
+   * Type []TransactionState, versions 0+.
    * See {@linkcode ListTransactionsResponse.transactionStates}.
    */
   transactionStates: readonly ListTransactionsResponseTransactionStateInit[];

@@ -136,12 +136,14 @@ export interface MetadataRequestTopicInit {
    * Selects the topic by ID, which requires version 12. Use the zero UUID to select it by name. If
    * any entry has an ID, the broker ignores the entries that have only a name.
    *
+   * Type uuid, versions 10+, ignorable.
    * See {@linkcode MetadataRequestTopic.topicId}.
    */
   topicId?: string | undefined;
   /**
    * Selects the topic by name. Use null to select it by `topicId`.
    *
+   * Type string, versions 0+, nullable in 10+, entity type topicName.
    * See {@linkcode MetadataRequestTopic.name}. Default: null.
    */
   name?: string | null | undefined;
@@ -213,6 +215,7 @@ export interface MetadataRequestInit {
    * The topics to look up, or null for all topics. An empty list requests no topics, except in
    * version 0, where it requests all of them.
    *
+   * Type []MetadataRequestTopic, versions 0+, nullable in 1+.
    * See {@linkcode MetadataRequest.topics}.
    */
   topics: readonly MetadataRequestTopicInit[] | null;
@@ -221,6 +224,7 @@ export interface MetadataRequestInit {
    * earlier versions imply, creates them only if the broker has `auto.create.topics.enable` and the
    * client has the `CREATE` permission.
    *
+   * Type bool, versions 4+, default true.
    * See {@linkcode MetadataRequest.allowAutoTopicCreation}.
    */
   allowAutoTopicCreation?: boolean | undefined;
@@ -228,12 +232,14 @@ export interface MetadataRequestInit {
    * Set this to true to receive `clusterAuthorizedOperations`. From version 11, use DescribeCluster
    * instead.
    *
+   * Type bool, versions 8-10.
    * See {@linkcode MetadataRequest.includeClusterAuthorizedOperations}.
    */
   includeClusterAuthorizedOperations?: boolean | undefined;
   /**
    * Set this to true to receive `topicAuthorizedOperations` for each topic.
    *
+   * Type bool, versions 8+.
    * See {@linkcode MetadataRequest.includeTopicAuthorizedOperations}.
    */
   includeTopicAuthorizedOperations?: boolean | undefined;
@@ -458,24 +464,28 @@ export interface MetadataResponseBrokerInit {
   /**
    * The ID by which the leader, replica and controller fields refer to this broker.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode MetadataResponseBroker.nodeId}.
    */
   nodeId: number;
   /**
    * The host name or IP address that the broker advertises to clients.
    *
+   * Type string, versions 0+.
    * See {@linkcode MetadataResponseBroker.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 0+.
    * See {@linkcode MetadataResponseBroker.port}.
    */
   port: number;
   /**
    * The broker's `broker.rack` setting, or null if it is not set.
    *
+   * Type string, versions 1+, nullable in 1+, default null, ignorable.
    * See {@linkcode MetadataResponseBroker.rack}.
    */
   rack?: string | null | undefined;
@@ -483,6 +493,7 @@ export interface MetadataResponseBrokerInit {
    * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
    * such as the canaries of a rollout (KIP-1095).
    *
+   * Type string, versions 11+, nullable in 11+, tag 0 in 11+, default null, ignorable.
    * See {@linkcode MetadataResponseBroker.pod}.
    *
    * @experimental
@@ -567,12 +578,14 @@ export interface MetadataResponsePartitionInit {
    * 0 if the partition is available. Errors include LEADER_NOT_AVAILABLE (5), and
    * LISTENER_NOT_FOUND (72) if the leader does not have the listener that received the request.
    *
+   * Type int16, versions 0+.
    * See {@linkcode MetadataResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode MetadataResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -580,6 +593,7 @@ export interface MetadataResponsePartitionInit {
    * The node ID of the broker to produce to and, by default, to fetch from. It is -1 if the
    * partition has no leader, or if the leader lacks the listener that received the request.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode MetadataResponsePartition.leaderId}.
    */
   leaderId: number;
@@ -587,12 +601,14 @@ export interface MetadataResponsePartitionInit {
    * Increases with each new leader, so that a client can recognize stale metadata. It is -1 if it
    * is not known.
    *
+   * Type int32, versions 7+, default -1, ignorable.
    * See {@linkcode MetadataResponsePartition.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
   /**
    * The node IDs of the brokers that are assigned a replica. The first is the preferred leader.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode MetadataResponsePartition.replicaNodes}.
    */
   replicaNodes: readonly number[];
@@ -600,6 +616,7 @@ export interface MetadataResponsePartitionInit {
    * The node IDs of the in-sync replicas, including the leader. While there is no leader, it can be
    * empty or name a broker that is down.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode MetadataResponsePartition.isrNodes}.
    */
   isrNodes: readonly number[];
@@ -607,6 +624,7 @@ export interface MetadataResponsePartitionInit {
    * The node IDs of the replicas whose broker or log directory is down, or whose broker lacks the
    * listener that received the request.
    *
+   * Type []int32, versions 5+, ignorable, entity type brokerId.
    * See {@linkcode MetadataResponsePartition.offlineReplicas}.
    */
   offlineReplicas?: readonly number[] | undefined;
@@ -682,6 +700,7 @@ export interface MetadataResponseTopicInit {
    * (100), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not describe the topic or, with
    * automatic creation, create it.
    *
+   * Type int16, versions 0+.
    * See {@linkcode MetadataResponseTopic.errorCode}.
    */
   errorCode?: number | undefined;
@@ -689,6 +708,7 @@ export interface MetadataResponseTopicInit {
    * The name of the topic. From version 12, it is null if the topic was requested by ID and does
    * not exist or the client may not describe it.
    *
+   * Type string, versions 0+, nullable in 12+, entity type topicName.
    * See {@linkcode MetadataResponseTopic.name}.
    */
   name: string | null;
@@ -696,12 +716,14 @@ export interface MetadataResponseTopicInit {
    * The ID that the topic keeps until it is deleted. It is the zero UUID if the topic was requested
    * by name and does not exist or the client may not describe it.
    *
+   * Type uuid, versions 10+, ignorable.
    * See {@linkcode MetadataResponseTopic.topicId}.
    */
   topicId?: string | undefined;
   /**
    * Whether Kafka uses this topic for its own state, as it does `__consumer_offsets`.
    *
+   * Type bool, versions 1+, default false, ignorable.
    * See {@linkcode MetadataResponseTopic.isInternal}.
    */
   isInternal?: boolean | undefined;
@@ -709,6 +731,7 @@ export interface MetadataResponseTopicInit {
    * The leader and replicas of each partition, in no particular order. It is empty if the topic has
    * an error.
    *
+   * Type []MetadataResponsePartition, versions 0+.
    * See {@linkcode MetadataResponseTopic.partitions}.
    */
   partitions: readonly MetadataResponsePartitionInit[];
@@ -717,6 +740,7 @@ export interface MetadataResponseTopicInit {
    * is allowed. It is -2147483648 if it was not requested, the topic ID is unknown or authorization
    * failed.
    *
+   * Type int32, versions 8+, default -2147483648.
    * See {@linkcode MetadataResponseTopic.topicAuthorizedOperations}.
    */
   topicAuthorizedOperations?: number | undefined;
@@ -817,6 +841,7 @@ export interface MetadataResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 3+, ignorable.
    * See {@linkcode MetadataResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -824,6 +849,7 @@ export interface MetadataResponseInit {
    * The live brokers, with their addresses for the listener that received the request. Brokers that
    * lack that listener are left out.
    *
+   * Type []MetadataResponseBroker, versions 0+.
    * See {@linkcode MetadataResponse.brokers}.
    */
   brokers: readonly MetadataResponseBrokerInit[];
@@ -831,6 +857,7 @@ export interface MetadataResponseInit {
    * Identifies the cluster that responded, so that a client can detect that it reached the wrong
    * one. It is null if the broker does not know the ID.
    *
+   * Type string, versions 2+, nullable in 2+, default null, ignorable.
    * See {@linkcode MetadataResponse.clusterId}.
    */
   clusterId?: string | null | undefined;
@@ -838,6 +865,7 @@ export interface MetadataResponseInit {
    * The node to send controller requests to, or -1 if none is known. In KRaft, this can be any live
    * broker.
    *
+   * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    * See {@linkcode MetadataResponse.controllerId}.
    */
   controllerId?: number | undefined;
@@ -845,6 +873,7 @@ export interface MetadataResponseInit {
    * One entry for each requested topic, including those that failed, in no particular order. A
    * request for all topics returns only those that the client may describe.
    *
+   * Type []MetadataResponseTopic, versions 0+.
    * See {@linkcode MetadataResponse.topics}.
    */
   topics: readonly MetadataResponseTopicInit[];
@@ -852,6 +881,7 @@ export interface MetadataResponseInit {
    * What the client may do on the cluster, as a bit mask in which bit n is set if `AclOperation` n
    * is allowed. It is 0 without the `DESCRIBE` permission, and -2147483648 if it was not requested.
    *
+   * Type int32, versions 8-10, default -2147483648.
    * See {@linkcode MetadataResponse.clusterAuthorizedOperations}.
    */
   clusterAuthorizedOperations?: number | undefined;
@@ -859,6 +889,7 @@ export interface MetadataResponseInit {
    * An error that applies to the whole request, or 0. REBOOTSTRAP_REQUIRED (129) means that the
    * client should return to its bootstrap servers.
    *
+   * Type int16, versions 13+, ignorable.
    * See {@linkcode MetadataResponse.errorCode}.
    */
   errorCode?: number | undefined;

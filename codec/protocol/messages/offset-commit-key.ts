@@ -119,6 +119,7 @@ export interface OffsetCommitKeyInit {
    * The ID of the group that the offset belongs to. Its hash determines the partition of
    * `__consumer_offsets`, and so the coordinator.
    *
+   * Type string, versions 0.
    * See {@linkcode OffsetCommitKey.group}.
    */
   group: string;
@@ -126,6 +127,7 @@ export interface OffsetCommitKeyInit {
    * The name of the consumed topic. When that topic is deleted, the coordinator deletes its
    * committed offsets.
    *
+   * Type string, versions 0.
    * See {@linkcode OffsetCommitKey.topic}.
    */
   topic: string;
@@ -133,6 +135,7 @@ export interface OffsetCommitKeyInit {
    * The index of the consumed partition, counted from 0. It is not the partition of
    * `__consumer_offsets` that holds this record.
    *
+   * Type int32, versions 0.
    * See {@linkcode OffsetCommitKey.partition}.
    */
   partition: number;

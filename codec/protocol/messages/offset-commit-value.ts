@@ -167,6 +167,7 @@ export interface OffsetCommitValueInit {
    * Where the group resumes: the offset of the next record to consume, which is usually one more
    * than that of the last one processed.
    *
+   * Type int64, versions 0+.
    * See {@linkcode OffsetCommitValue.offset}.
    */
   offset: bigint;
@@ -174,6 +175,7 @@ export interface OffsetCommitValueInit {
    * The partition leader epoch under which the record before `offset` was written, or -1 if it is
    * not known. A consumer that resumes here uses it to detect log truncation (KIP-320).
    *
+   * Type int32, versions 3+, default -1, ignorable.
    * See {@linkcode OffsetCommitValue.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -181,6 +183,7 @@ export interface OffsetCommitValueInit {
    * Text that the client attached to the commit, or empty. OffsetFetch returns it unchanged, and
    * `offset.metadata.max.bytes` limits its size.
    *
+   * Type string, versions 0+.
    * See {@linkcode OffsetCommitValue.metadata}.
    */
   metadata: string;
@@ -189,6 +192,7 @@ export interface OffsetCommitValueInit {
    * standalone consumer or an unsubscribed topic, `offsets.retention.minutes` counts from this
    * time.
    *
+   * Type int64, versions 0+.
    * See {@linkcode OffsetCommitValue.commitTimestamp}.
    */
   commitTimestamp: bigint;
@@ -196,6 +200,7 @@ export interface OffsetCommitValueInit {
    * When the offset expires, in milliseconds since the Unix epoch, or -1 for the usual retention.
    * Current brokers write it only for an old OffsetCommit request that sets `retentionTimeMs`.
    *
+   * Type int64, versions 1, default -1, ignorable.
    * See {@linkcode OffsetCommitValue.expireTimestamp}.
    */
   expireTimestamp?: bigint | undefined;
@@ -203,6 +208,7 @@ export interface OffsetCommitValueInit {
    * The ID of the topic at the time of the commit, or the zero UUID if it is not known. It
    * distinguishes the topic from a later one with the same name.
    *
+   * Type uuid, versions 4+, tag 0 in 4+, ignorable.
    * See {@linkcode OffsetCommitValue.topicId}.
    */
   topicId?: string | undefined;

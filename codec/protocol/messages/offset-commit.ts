@@ -159,6 +159,7 @@ export interface OffsetCommitRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetCommitRequestPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -166,6 +167,7 @@ export interface OffsetCommitRequestPartitionInit {
    * The offset of the next record to read, which is the last processed offset plus 1. The
    * coordinator does not check it against the partition's log.
    *
+   * Type int64, versions 0+.
    * See {@linkcode OffsetCommitRequestPartition.committedOffset}.
    */
   committedOffset: bigint;
@@ -173,6 +175,7 @@ export interface OffsetCommitRequestPartitionInit {
    * The leader epoch of the last record that was consumed, or -1 if unknown. A consumer that
    * resumes from this offset uses it to detect log truncation (KIP-320).
    *
+   * Type int32, versions 6+, default -1, ignorable.
    * See {@linkcode OffsetCommitRequestPartition.committedLeaderEpoch}.
    */
   committedLeaderEpoch?: number | undefined;
@@ -180,6 +183,7 @@ export interface OffsetCommitRequestPartitionInit {
    * The time from which the offset's retention is counted, in milliseconds since the Unix epoch, or
    * -1 for the time at which the broker receives it.
    *
+   * Type int64, versions 1, default -1.
    * See {@linkcode OffsetCommitRequestPartition.commitTimestamp}.
    */
   commitTimestamp?: bigint | undefined;
@@ -188,6 +192,7 @@ export interface OffsetCommitRequestPartitionInit {
    * string. Text longer than the broker's `offset.metadata.max.bytes` fails with
    * OFFSET_METADATA_TOO_LARGE (12).
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode OffsetCommitRequestPartition.committedMetadata}. Default: "".
    */
   committedMetadata?: string | null | undefined;
@@ -236,6 +241,7 @@ export interface OffsetCommitRequestTopicInit {
    * The topic that was consumed, which must exist and requires READ permission. From version 10,
    * `topicId` replaces it.
    *
+   * Type string, versions 0-9, ignorable, entity type topicName.
    * See {@linkcode OffsetCommitRequestTopic.name}.
    */
   name?: string | undefined;
@@ -243,6 +249,7 @@ export interface OffsetCommitRequestTopicInit {
    * The topic that was consumed, by the UUID that Metadata returns. It replaces `name`. An ID that
    * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
    *
+   * Type uuid, versions 10+, ignorable.
    * See {@linkcode OffsetCommitRequestTopic.topicId}.
    */
   topicId?: string | undefined;
@@ -250,6 +257,7 @@ export interface OffsetCommitRequestTopicInit {
    * One new position for each partition. It replaces the previous offset even if it is lower, which
    * is how a group is rewound.
    *
+   * Type []OffsetCommitRequestPartition, versions 0+.
    * See {@linkcode OffsetCommitRequestTopic.partitions}.
    */
   partitions: readonly OffsetCommitRequestPartitionInit[];
@@ -339,6 +347,7 @@ export interface OffsetCommitRequestInit {
    * The group to store the offsets for. A commit with a `generationIdOrMemberEpoch` of -1 creates
    * the group if it does not exist.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode OffsetCommitRequest.groupId}.
    */
   groupId: string;
@@ -346,6 +355,7 @@ export interface OffsetCommitRequestInit {
    * The generation from JoinGroup, or the member epoch from ConsumerGroupHeartbeat, which fences
    * outdated members. A non-member sends -1, which is accepted only while the group has no members.
    *
+   * Type int32, versions 1+, default -1, ignorable.
    * See {@linkcode OffsetCommitRequest.generationIdOrMemberEpoch}.
    */
   generationIdOrMemberEpoch?: number | undefined;
@@ -353,6 +363,7 @@ export interface OffsetCommitRequestInit {
    * The ID under which the consumer joined the group. It is empty for a non-member, such as an
    * admin client or a consumer that assigns its partitions manually.
    *
+   * Type string, versions 1+, ignorable.
    * See {@linkcode OffsetCommitRequest.memberId}.
    */
   memberId?: string | undefined;
@@ -360,6 +371,7 @@ export interface OffsetCommitRequestInit {
    * The `group.instance.id` config of a static member (KIP-345). It is null for a dynamic member,
    * and for a non-member such as an admin client.
    *
+   * Type string, versions 7+, nullable in 7+, default null.
    * See {@linkcode OffsetCommitRequest.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -367,6 +379,7 @@ export interface OffsetCommitRequestInit {
    * How many milliseconds after this commit the offsets expire. With -1, and always from version 5,
    * `offsets.retention.minutes` applies instead (KIP-211).
    *
+   * Type int64, versions 2-4, default -1, ignorable.
    * See {@linkcode OffsetCommitRequest.retentionTimeMs}.
    */
   retentionTimeMs?: bigint | undefined;
@@ -374,6 +387,7 @@ export interface OffsetCommitRequestInit {
    * The offsets to store, grouped by topic. Offsets of partitions that are not listed stay as they
    * are.
    *
+   * Type []OffsetCommitRequestTopic, versions 0+.
    * See {@linkcode OffsetCommitRequest.topics}.
    */
   topics: readonly OffsetCommitRequestTopicInit[];
@@ -635,6 +649,7 @@ export interface OffsetCommitResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetCommitResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -643,6 +658,7 @@ export interface OffsetCommitResponsePartitionInit {
    * (16), ILLEGAL_GENERATION (22), UNKNOWN_MEMBER_ID (25), REBALANCE_IN_PROGRESS (27) and
    * STALE_MEMBER_EPOCH (113).
    *
+   * Type int16, versions 0+.
    * See {@linkcode OffsetCommitResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
@@ -689,6 +705,7 @@ export interface OffsetCommitResponseTopicInit {
   /**
    * The topic as it was named in the request. From version 10, `topicId` replaces it.
    *
+   * Type string, versions 0-9, ignorable, entity type topicName.
    * See {@linkcode OffsetCommitResponseTopic.name}.
    */
   name?: string | undefined;
@@ -696,6 +713,7 @@ export interface OffsetCommitResponseTopicInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 10+, ignorable.
    * See {@linkcode OffsetCommitResponseTopic.topicId}.
    */
   topicId?: string | undefined;
@@ -703,6 +721,7 @@ export interface OffsetCommitResponseTopicInit {
    * The outcome for each partition. Some offsets can be stored while others in the same request are
    * rejected.
    *
+   * Type []OffsetCommitResponsePartition, versions 0+.
    * See {@linkcode OffsetCommitResponseTopic.partitions}.
    */
   partitions: readonly OffsetCommitResponsePartitionInit[];
@@ -758,6 +777,7 @@ export interface OffsetCommitResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 3+, ignorable.
    * See {@linkcode OffsetCommitResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -765,6 +785,7 @@ export interface OffsetCommitResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []OffsetCommitResponseTopic, versions 0+.
    * See {@linkcode OffsetCommitResponse.topics}.
    */
   topics: readonly OffsetCommitResponseTopicInit[];

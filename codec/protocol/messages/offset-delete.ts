@@ -107,6 +107,7 @@ export interface OffsetDeleteRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetDeleteRequestPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -144,6 +145,7 @@ export interface OffsetDeleteRequestTopicInit {
    * The name of the topic. If the group still subscribes to it, its partitions fail with
    * GROUP_SUBSCRIBED_TO_TOPIC (86).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode OffsetDeleteRequestTopic.name}.
    */
   name: string;
@@ -151,6 +153,7 @@ export interface OffsetDeleteRequestTopicInit {
    * The partitions to delete offsets for. One that exists but has no committed offset succeeds
    * without effect.
    *
+   * Type []OffsetDeleteRequestPartition, versions 0+.
    * See {@linkcode OffsetDeleteRequestTopic.partitions}.
    */
   partitions: readonly OffsetDeleteRequestPartitionInit[];
@@ -198,6 +201,7 @@ export interface OffsetDeleteRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode OffsetDeleteRequest.groupId}.
    */
   groupId: string;
@@ -205,6 +209,7 @@ export interface OffsetDeleteRequestInit {
    * The partitions whose committed offsets are deleted, grouped by topic. The group's other offsets
    * are kept.
    *
+   * Type []OffsetDeleteRequestTopic, versions 0+.
    * See {@linkcode OffsetDeleteRequest.topics}.
    */
   topics: readonly OffsetDeleteRequestTopicInit[];
@@ -372,6 +377,7 @@ export interface OffsetDeleteResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetDeleteResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -379,6 +385,7 @@ export interface OffsetDeleteResponsePartitionInit {
    * 0 if the offset was deleted or there was none. Errors include GROUP_SUBSCRIBED_TO_TOPIC (86),
    * TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_OR_PARTITION (3).
    *
+   * Type int16, versions 0+.
    * See {@linkcode OffsetDeleteResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
@@ -413,12 +420,14 @@ export interface OffsetDeleteResponseTopicInit {
   /**
    * The topic name from the request, by which the client matches these results.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode OffsetDeleteResponseTopic.name}.
    */
   name: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []OffsetDeleteResponsePartition, versions 0+.
    * See {@linkcode OffsetDeleteResponseTopic.partitions}.
    */
   partitions: readonly OffsetDeleteResponsePartitionInit[];
@@ -480,6 +489,7 @@ export interface OffsetDeleteResponseInit {
    * GROUP_AUTHORIZATION_FAILED (30), NOT_COORDINATOR (16), and NON_EMPTY_GROUP (68) for an active
    * group that is not a consumer group.
    *
+   * Type int16, versions 0+.
    * See {@linkcode OffsetDeleteResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -488,6 +498,7 @@ export interface OffsetDeleteResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+, ignorable.
    * See {@linkcode OffsetDeleteResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -495,6 +506,7 @@ export interface OffsetDeleteResponseInit {
    * The outcome for every requested partition, grouped by topic. It is empty if the top-level
    * `errorCode` is not 0.
    *
+   * Type []OffsetDeleteResponseTopic, versions 0+.
    * See {@linkcode OffsetDeleteResponse.topics}.
    */
   topics: readonly OffsetDeleteResponseTopicInit[];

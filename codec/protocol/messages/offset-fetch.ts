@@ -131,12 +131,14 @@ export interface OffsetFetchRequestTopicInit {
    * The topic to look up. Without DESCRIBE permission on it, its partitions fail with
    * TOPIC_AUTHORIZATION_FAILED (29).
    *
+   * Type string, versions 0-7, entity type topicName.
    * See {@linkcode OffsetFetchRequestTopic.name}.
    */
   name: string;
   /**
    * The numbers of the partitions to look up. An empty list selects none of them, not all.
    *
+   * Type []int32, versions 0-7.
    * See {@linkcode OffsetFetchRequestTopic.partitionIndexes}.
    */
   partitionIndexes: readonly number[];
@@ -184,6 +186,7 @@ export interface OffsetFetchRequestTopicsInit {
    * The topic to look up, which requires DESCRIBE permission. From version 10, `topicId` replaces
    * it.
    *
+   * Type string, versions 8-9, ignorable, entity type topicName.
    * See {@linkcode OffsetFetchRequestTopics.name}.
    */
   name?: string | undefined;
@@ -191,12 +194,14 @@ export interface OffsetFetchRequestTopicsInit {
    * The topic to look up, by the UUID that Metadata returns. It replaces `name`. An ID that the
    * broker does not know fails with UNKNOWN_TOPIC_ID (100).
    *
+   * Type uuid, versions 10+, ignorable.
    * See {@linkcode OffsetFetchRequestTopics.topicId}.
    */
   topicId?: string | undefined;
   /**
    * The numbers of the partitions to look up. An empty list selects none of them, not all.
    *
+   * Type []int32, versions 8+.
    * See {@linkcode OffsetFetchRequestTopics.partitionIndexes}.
    */
   partitionIndexes: readonly number[];
@@ -250,6 +255,7 @@ export interface OffsetFetchRequestGroupInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 8+, entity type groupId.
    * See {@linkcode OffsetFetchRequestGroup.groupId}.
    */
   groupId: string;
@@ -257,6 +263,7 @@ export interface OffsetFetchRequestGroupInit {
    * The sender's member ID if it uses the consumer protocol (KIP-848), and otherwise null. An ID
    * that is not in the group fails with UNKNOWN_MEMBER_ID (25). Classic groups ignore it.
    *
+   * Type string, versions 9+, nullable in 9+, default null, ignorable.
    * See {@linkcode OffsetFetchRequestGroup.memberId}.
    */
   memberId?: string | null | undefined;
@@ -264,6 +271,7 @@ export interface OffsetFetchRequestGroupInit {
    * The sender's current member epoch (KIP-848), or -1 together with a null `memberId` to skip the
    * check. A wrong epoch fails with STALE_MEMBER_EPOCH (113).
    *
+   * Type int32, versions 9+, default -1, ignorable.
    * See {@linkcode OffsetFetchRequestGroup.memberEpoch}.
    */
   memberEpoch?: number | undefined;
@@ -271,6 +279,7 @@ export interface OffsetFetchRequestGroupInit {
    * The partitions to look up, grouped by topic, or null for all offsets that the group has
    * committed in topics that the client may describe. An empty list requests nothing.
    *
+   * Type []OffsetFetchRequestTopics, versions 8+, nullable in 8+.
    * See {@linkcode OffsetFetchRequestGroup.topics}.
    */
   topics: readonly OffsetFetchRequestTopicsInit[] | null;
@@ -341,6 +350,7 @@ export interface OffsetFetchRequestInit {
   /**
    * The group whose committed offsets are requested. From version 8, `groups` replaces it.
    *
+   * Type string, versions 0-7, entity type groupId.
    * See {@linkcode OffsetFetchRequest.groupId}.
    */
   groupId?: string | undefined;
@@ -348,6 +358,7 @@ export interface OffsetFetchRequestInit {
    * The partitions to look up, grouped by topic. From version 2, null requests all offsets that the
    * group has committed. From version 8, use `groups`.
    *
+   * Type []OffsetFetchRequestTopic, versions 0-7, nullable in 2-7.
    * See {@linkcode OffsetFetchRequest.topics}.
    */
   topics?: readonly OffsetFetchRequestTopicInit[] | null | undefined;
@@ -355,6 +366,7 @@ export interface OffsetFetchRequestInit {
    * One entry for each group to look up (KIP-709). A group that the receiving broker does not
    * coordinate fails with NOT_COORDINATOR (16), without affecting the others.
    *
+   * Type []OffsetFetchRequestGroup, versions 8+.
    * See {@linkcode OffsetFetchRequest.groups}.
    */
   groups?: readonly OffsetFetchRequestGroupInit[] | undefined;
@@ -363,6 +375,7 @@ export interface OffsetFetchRequestInit {
    * UNSTABLE_OFFSET_COMMIT (88), and the client retries (KIP-447). If false, the last committed
    * offset is returned.
    *
+   * Type bool, versions 7+, default false.
    * See {@linkcode OffsetFetchRequest.requireStable}.
    */
   requireStable?: boolean | undefined;
@@ -672,6 +685,7 @@ export interface OffsetFetchResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0-7.
    * See {@linkcode OffsetFetchResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -680,6 +694,7 @@ export interface OffsetFetchResponsePartitionInit {
    * error. Otherwise, -1 means that none was committed or it has expired, and a consumer applies
    * `auto.offset.reset`.
    *
+   * Type int64, versions 0-7.
    * See {@linkcode OffsetFetchResponsePartition.committedOffset}.
    */
   committedOffset: bigint;
@@ -687,6 +702,7 @@ export interface OffsetFetchResponsePartitionInit {
    * The leader epoch that was committed with the offset, or -1 if there is none. A consumer
    * validates it with OffsetForLeaderEpoch to detect log truncation (KIP-320).
    *
+   * Type int32, versions 5-7, default -1, ignorable.
    * See {@linkcode OffsetFetchResponsePartition.committedLeaderEpoch}.
    */
   committedLeaderEpoch?: number | undefined;
@@ -694,6 +710,7 @@ export interface OffsetFetchResponsePartitionInit {
    * The text that was committed with the offset as `committedMetadata`, which Kafka does not
    * interpret. It is normally empty, not null, if there is none.
    *
+   * Type string, versions 0-7, nullable in 0-7.
    * See {@linkcode OffsetFetchResponsePartition.metadata}.
    */
   metadata: string | null;
@@ -701,6 +718,7 @@ export interface OffsetFetchResponsePartitionInit {
    * 0 on success, even if there is no offset. Errors include TOPIC_AUTHORIZATION_FAILED (29) and
    * UNSTABLE_OFFSET_COMMIT (88). Before version 2, errors for the whole group appear here too.
    *
+   * Type int16, versions 0-7.
    * See {@linkcode OffsetFetchResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
@@ -740,6 +758,7 @@ export interface OffsetFetchResponseTopicInit {
    * The topic that the offsets belong to. If all offsets were requested, topics that the client may
    * not describe are omitted.
    *
+   * Type string, versions 0-7, entity type topicName.
    * See {@linkcode OffsetFetchResponseTopic.name}.
    */
   name: string;
@@ -747,6 +766,7 @@ export interface OffsetFetchResponseTopicInit {
    * One entry for each requested partition, even if it has no offset. If all offsets were
    * requested, only partitions that have one are listed.
    *
+   * Type []OffsetFetchResponsePartition, versions 0-7.
    * See {@linkcode OffsetFetchResponseTopic.partitions}.
    */
   partitions: readonly OffsetFetchResponsePartitionInit[];
@@ -812,6 +832,7 @@ export interface OffsetFetchResponsePartitionsInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 8+.
    * See {@linkcode OffsetFetchResponsePartitions.partitionIndex}.
    */
   partitionIndex: number;
@@ -820,6 +841,7 @@ export interface OffsetFetchResponsePartitionsInit {
    * error. Otherwise, -1 means that none was committed or it has expired, and a consumer applies
    * `auto.offset.reset`.
    *
+   * Type int64, versions 8+.
    * See {@linkcode OffsetFetchResponsePartitions.committedOffset}.
    */
   committedOffset: bigint;
@@ -827,6 +849,7 @@ export interface OffsetFetchResponsePartitionsInit {
    * The leader epoch that was committed with the offset, or -1 if there is none. A consumer
    * validates it with OffsetForLeaderEpoch to detect log truncation (KIP-320).
    *
+   * Type int32, versions 8+, default -1, ignorable.
    * See {@linkcode OffsetFetchResponsePartitions.committedLeaderEpoch}.
    */
   committedLeaderEpoch?: number | undefined;
@@ -834,6 +857,7 @@ export interface OffsetFetchResponsePartitionsInit {
    * The text that was committed with the offset as `committedMetadata`, which Kafka does not
    * interpret. It is normally empty, not null, if there is none.
    *
+   * Type string, versions 8+, nullable in 8+.
    * See {@linkcode OffsetFetchResponsePartitions.metadata}.
    */
   metadata: string | null;
@@ -841,6 +865,7 @@ export interface OffsetFetchResponsePartitionsInit {
    * 0 on success, even if there is no offset. Errors include TOPIC_AUTHORIZATION_FAILED (29),
    * UNSTABLE_OFFSET_COMMIT (88), which is retriable, and UNKNOWN_TOPIC_ID (100).
    *
+   * Type int16, versions 8+.
    * See {@linkcode OffsetFetchResponsePartitions.errorCode}.
    */
   errorCode?: number | undefined;
@@ -887,6 +912,7 @@ export interface OffsetFetchResponseTopicsInit {
   /**
    * The topic that the offsets belong to. From version 10, `topicId` replaces it.
    *
+   * Type string, versions 8-9, ignorable, entity type topicName.
    * See {@linkcode OffsetFetchResponseTopics.name}.
    */
   name?: string | undefined;
@@ -894,6 +920,7 @@ export interface OffsetFetchResponseTopicsInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 10+, ignorable.
    * See {@linkcode OffsetFetchResponseTopics.topicId}.
    */
   topicId?: string | undefined;
@@ -901,6 +928,7 @@ export interface OffsetFetchResponseTopicsInit {
    * One entry for each requested partition, even if it has no offset. If all offsets were
    * requested, only partitions that have one are listed.
    *
+   * Type []OffsetFetchResponsePartitions, versions 8+.
    * See {@linkcode OffsetFetchResponseTopics.partitions}.
    */
   partitions: readonly OffsetFetchResponsePartitionsInit[];
@@ -948,6 +976,7 @@ export interface OffsetFetchResponseGroupInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 8+, entity type groupId.
    * See {@linkcode OffsetFetchResponseGroup.groupId}.
    */
   groupId: string;
@@ -955,6 +984,7 @@ export interface OffsetFetchResponseGroupInit {
    * The group's committed offsets, grouped by topic. It is empty if the group has an error. If all
    * offsets were requested, topics that the client may not describe are omitted.
    *
+   * Type []OffsetFetchResponseTopics, versions 8+.
    * See {@linkcode OffsetFetchResponseGroup.topics}.
    */
   topics: readonly OffsetFetchResponseTopicsInit[];
@@ -963,6 +993,7 @@ export interface OffsetFetchResponseGroupInit {
    * NOT_COORDINATOR (16), UNKNOWN_MEMBER_ID (25), GROUP_AUTHORIZATION_FAILED (30) and
    * STALE_MEMBER_EPOCH (113).
    *
+   * Type int16, versions 8+, default 0.
    * See {@linkcode OffsetFetchResponseGroup.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1034,12 +1065,14 @@ export interface OffsetFetchResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 3+, ignorable.
    * See {@linkcode OffsetFetchResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
   /**
    * The committed offsets, grouped by topic. From version 8, they are in `groups` instead.
    *
+   * Type []OffsetFetchResponseTopic, versions 0-7.
    * See {@linkcode OffsetFetchResponse.topics}.
    */
   topics?: readonly OffsetFetchResponseTopicInit[] | undefined;
@@ -1048,6 +1081,7 @@ export interface OffsetFetchResponseInit {
    * NOT_COORDINATOR (16) and GROUP_AUTHORIZATION_FAILED (30). From version 8, each entry of
    * `groups` has its own.
    *
+   * Type int16, versions 2-7, default 0, ignorable.
    * See {@linkcode OffsetFetchResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1055,6 +1089,7 @@ export interface OffsetFetchResponseInit {
    * One entry for each requested group, including those that failed. A group that does not exist is
    * returned as one without committed offsets.
    *
+   * Type []OffsetFetchResponseGroup, versions 8+.
    * See {@linkcode OffsetFetchResponse.groups}.
    */
   groups?: readonly OffsetFetchResponseGroupInit[] | undefined;

@@ -149,6 +149,7 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.partition}.
    */
   partition: number;
@@ -157,6 +158,7 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
    * than the broker's fails with FENCED_LEADER_EPOCH (74), and a newer one with
    * UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int32, versions 2+, default -1, ignorable.
    * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.currentLeaderEpoch}.
    */
   currentLeaderEpoch?: number | undefined;
@@ -164,6 +166,7 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit {
    * The epoch whose end is requested, normally the partition leader epoch of the last batch that
    * the sender consumed or replicated.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderPartition.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -202,12 +205,14 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderTopicInit {
    * The name of the topic whose log is checked. If it does not exist, its partitions fail with
    * UNKNOWN_TOPIC_OR_PARTITION (3).
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.topic}.
    */
   topic: string;
   /**
    * One epoch to look up for each partition. The receiving broker must be the leader of each.
    *
+   * Type []OffsetForLeaderPartition, versions 0+.
    * See {@linkcode OffsetForLeaderEpochRequestOffsetForLeaderTopic.partitions}.
    */
   partitions: readonly OffsetForLeaderEpochRequestOffsetForLeaderPartitionInit[];
@@ -261,6 +266,7 @@ export interface OffsetForLeaderEpochRequestInit {
    * The node ID of a follower, -1 for a consumer, or -2 for a debugging client. Apache Kafka
    * returns the same result for all of them.
    *
+   * Type int32, versions 3+, default -2, ignorable, entity type brokerId.
    * See {@linkcode OffsetForLeaderEpochRequest.replicaId}.
    */
   replicaId?: number | undefined;
@@ -268,6 +274,7 @@ export interface OffsetForLeaderEpochRequestInit {
    * The epochs to look up, grouped by topic. It requires DESCRIBE permission on each topic, or
    * CLUSTER_ACTION on the cluster.
    *
+   * Type []OffsetForLeaderTopic, versions 0+.
    * See {@linkcode OffsetForLeaderEpochRequest.topics}.
    */
   topics: readonly OffsetForLeaderEpochRequestOffsetForLeaderTopicInit[];
@@ -517,12 +524,14 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
    * 0 on success. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_LEADER_OR_FOLLOWER (6),
    * TOPIC_AUTHORIZATION_FAILED (29), FENCED_LEADER_EPOCH (74) and UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int16, versions 0+.
    * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.partition}.
    */
   partition: number;
@@ -530,6 +539,7 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
    * The epoch that `endOffset` belongs to, or -1 if unknown. It is the requested epoch or, if the
    * leader's log skips that one, the closest earlier epoch in it (KIP-279).
    *
+   * Type int32, versions 1+, default -1, ignorable.
    * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -537,6 +547,7 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetInit {
    * The first offset of the next later epoch in the leader's log, or the log end offset if the
    * requested epoch is the current one. It is -1 if unknown.
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode OffsetForLeaderEpochResponseEpochEndOffset.endOffset}.
    */
   endOffset?: bigint | undefined;
@@ -576,6 +587,7 @@ export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit {
    * The topic as it was named in the request. Match results to the request by this name, and not by
    * position.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.topic}.
    */
   topic: string;
@@ -583,6 +595,7 @@ export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit {
    * The result for each requested partition. An epoch that the leader cannot locate is not an
    * error: `leaderEpoch` and `endOffset` are then -1.
    *
+   * Type []EpochEndOffset, versions 0+.
    * See {@linkcode OffsetForLeaderEpochResponseOffsetForLeaderTopicResult.partitions}.
    */
   partitions: readonly OffsetForLeaderEpochResponseEpochEndOffsetInit[];
@@ -636,6 +649,7 @@ export interface OffsetForLeaderEpochResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 2+, ignorable.
    * See {@linkcode OffsetForLeaderEpochResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -643,6 +657,7 @@ export interface OffsetForLeaderEpochResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []OffsetForLeaderTopicResult, versions 0+.
    * See {@linkcode OffsetForLeaderEpochResponse.topics}.
    */
   topics: readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResultInit[];

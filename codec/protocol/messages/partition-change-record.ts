@@ -222,6 +222,7 @@ export interface PartitionChangeRecordInit {
   /**
    * The index of the partition within its topic. An earlier PartitionRecord must have created it.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode PartitionChangeRecord.partitionId}.
    */
   partitionId?: number | undefined;
@@ -229,12 +230,14 @@ export interface PartitionChangeRecordInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode PartitionChangeRecord.topicId}.
    */
   topicId: string;
   /**
    * The node IDs of all in-sync replicas after the change, or null if they stay the same.
    *
+   * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+, default null, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.isr}.
    */
   isr?: readonly number[] | null | undefined;
@@ -242,6 +245,7 @@ export interface PartitionChangeRecordInit {
    * The node ID of the leader, -1 for no leader, or -2 for no change. Any value but -2 increases
    * the leader epoch, even if it names the current leader.
    *
+   * Type int32, versions 0+, tag 1 in 0+, default -2, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.leader}.
    */
   leader?: number | undefined;
@@ -249,6 +253,7 @@ export interface PartitionChangeRecordInit {
    * The node IDs of all replicas after the change, with the preferred leader first, or null if they
    * stay the same.
    *
+   * Type []int32, versions 0+, nullable in 0+, tag 2 in 0+, default null, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.replicas}.
    */
   replicas?: readonly number[] | null | undefined;
@@ -256,6 +261,7 @@ export interface PartitionChangeRecordInit {
    * The replicas that a reassignment in progress will remove, or null for no change. It is set to
    * empty when the reassignment ends.
    *
+   * Type []int32, versions 0+, nullable in 0+, tag 3 in 0+, default null, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.removingReplicas}.
    */
   removingReplicas?: readonly number[] | null | undefined;
@@ -263,6 +269,7 @@ export interface PartitionChangeRecordInit {
    * The replicas that a reassignment in progress is adding, or null for no change. It is set to
    * empty when the reassignment ends.
    *
+   * Type []int32, versions 0+, nullable in 0+, tag 4 in 0+, default null, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.addingReplicas}.
    */
   addingReplicas?: readonly number[] | null | undefined;
@@ -270,6 +277,7 @@ export interface PartitionChangeRecordInit {
    * 1 if the leader was elected uncleanly and must recover, 0 once it has recovered, or -1 for no
    * change (KIP-704).
    *
+   * Type int8, versions 0+, tag 5 in 0+, default -1.
    * See {@linkcode PartitionChangeRecord.leaderRecoveryState}.
    */
   leaderRecoveryState?: number | undefined;
@@ -277,6 +285,7 @@ export interface PartitionChangeRecordInit {
    * For each replica, in the order of the replica list, the ID of the log directory that holds it
    * (KIP-858). It is null if they stay the same.
    *
+   * Type []uuid, versions 1+, nullable in 1+, tag 8 in 1+, default null.
    * See {@linkcode PartitionChangeRecord.directories}.
    */
   directories?: readonly string[] | null | undefined;
@@ -284,6 +293,7 @@ export interface PartitionChangeRecordInit {
    * The replicas outside the ISR that still have all committed records, and so can be elected
    * safely (KIP-966). It is null if they stay the same.
    *
+   * Type []int32, versions 2+, nullable in 2+, tag 6 in 2+, default null, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.eligibleLeaderReplicas}.
    */
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
@@ -291,6 +301,7 @@ export interface PartitionChangeRecordInit {
    * The fallback for an election when the ISR and the eligible leader replicas are empty (KIP-966),
    * or null for no change. In practice it holds the last leader while the partition has none.
    *
+   * Type []int32, versions 2+, nullable in 2+, tag 7 in 2+, default null, entity type brokerId.
    * See {@linkcode PartitionChangeRecord.lastKnownElr}.
    */
   lastKnownElr?: readonly number[] | null | undefined;

@@ -236,6 +236,7 @@ export interface PartitionRecordInit {
    * The index of the partition within its topic, counted from 0. The topic's TopicRecord must come
    * earlier.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode PartitionRecord.partitionId}.
    */
   partitionId?: number | undefined;
@@ -243,6 +244,7 @@ export interface PartitionRecordInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode PartitionRecord.topicId}.
    */
   topicId: string;
@@ -250,6 +252,7 @@ export interface PartitionRecordInit {
    * The node IDs of the brokers that host the partition, with the preferred leader first. During a
    * reassignment, it includes both the old and the new replicas.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode PartitionRecord.replicas}.
    */
   replicas: readonly number[];
@@ -257,6 +260,7 @@ export interface PartitionRecordInit {
    * The node IDs of the in-sync replicas: the leader and the followers that keep up with it. A
    * write with `acks` of -1 waits for all of them.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode PartitionRecord.isr}.
    */
   isr: readonly number[];
@@ -264,6 +268,7 @@ export interface PartitionRecordInit {
    * The replicas that a reassignment in progress will remove when it completes. It is empty if
    * there is no reassignment.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode PartitionRecord.removingReplicas}.
    */
   removingReplicas: readonly number[];
@@ -271,6 +276,7 @@ export interface PartitionRecordInit {
    * The replicas that a reassignment in progress is adding, which are also in `replicas`. It is
    * empty if there is no reassignment.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode PartitionRecord.addingReplicas}.
    */
   addingReplicas: readonly number[];
@@ -278,6 +284,7 @@ export interface PartitionRecordInit {
    * The node ID of the broker that accepts writes for the partition, or -1 if the partition is
    * offline.
    *
+   * Type int32, versions 0+, default -1, entity type brokerId.
    * See {@linkcode PartitionRecord.leader}.
    */
   leader?: number | undefined;
@@ -285,6 +292,7 @@ export interface PartitionRecordInit {
    * 1 while a leader that was elected from outside the ISR is recovering, and otherwise 0
    * (KIP-704).
    *
+   * Type int8, versions 0+, tag 0 in 0+, default 0.
    * See {@linkcode PartitionRecord.leaderRecoveryState}.
    */
   leaderRecoveryState?: number | undefined;
@@ -292,6 +300,7 @@ export interface PartitionRecordInit {
    * Starts at 0 and increases with each change of leader, and with some changes of replicas.
    * Brokers use it to fence stale requests and to truncate diverging logs.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode PartitionRecord.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -299,6 +308,7 @@ export interface PartitionRecordInit {
    * Starts at 0 and increases with every PartitionChangeRecord. The controller uses it to reject an
    * AlterPartition request that is based on older state.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode PartitionRecord.partitionEpoch}.
    */
   partitionEpoch?: number | undefined;
@@ -306,6 +316,7 @@ export interface PartitionRecordInit {
    * For each of `replicas`, in the same order, the ID of the log directory that holds it (KIP-858).
    * Reserved IDs mark a replica whose directory is unassigned, lost or not yet known.
    *
+   * Type []uuid, versions 1+.
    * See {@linkcode PartitionRecord.directories}.
    */
   directories?: readonly string[] | undefined;
@@ -313,6 +324,7 @@ export interface PartitionRecordInit {
    * The replicas outside the ISR that still have all committed records, and so can be elected
    * safely (KIP-966). It is null or empty unless the ISR is smaller than `min.insync.replicas`.
    *
+   * Type []int32, versions 2+, nullable in 2+, tag 1 in 2+, default null, entity type brokerId.
    * See {@linkcode PartitionRecord.eligibleLeaderReplicas}.
    */
   eligibleLeaderReplicas?: readonly number[] | null | undefined;
@@ -321,6 +333,7 @@ export interface PartitionRecordInit {
    * In practice it holds the last leader while the partition has none, and is otherwise null or
    * empty.
    *
+   * Type []int32, versions 2+, nullable in 2+, tag 2 in 2+, default null, entity type brokerId.
    * See {@linkcode PartitionRecord.lastKnownElr}.
    */
   lastKnownElr?: readonly number[] | null | undefined;

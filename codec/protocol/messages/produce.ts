@@ -139,6 +139,7 @@ export interface ProduceRequestPartitionProduceDataInit {
    * The number of the partition, counted from 0. The producer chooses it, usually from a hash of
    * the record key; the broker does no partitioning.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ProduceRequestPartitionProduceData.index}.
    */
   index: number;
@@ -147,6 +148,7 @@ export interface ProduceRequestPartitionProduceDataInit {
    * requires version 7. A batch larger than the topic's `max.message.bytes` fails with
    * MESSAGE_TOO_LARGE (10).
    *
+   * Type records, versions 0+, nullable in 0+.
    * See {@linkcode ProduceRequestPartitionProduceData.records}.
    */
   records: Uint8Array | null;
@@ -195,6 +197,7 @@ export interface ProduceRequestTopicProduceDataInit {
    * The topic to append to, which this request never creates. From version 13, `topicId` replaces
    * it.
    *
+   * Type string, versions 0-12, ignorable, entity type topicName.
    * See {@linkcode ProduceRequestTopicProduceData.name}.
    */
   name?: string | undefined;
@@ -202,6 +205,7 @@ export interface ProduceRequestTopicProduceDataInit {
    * The topic to append to, by the UUID that Metadata returns (KIP-516). It replaces `name`. An ID
    * that the broker does not know fails with UNKNOWN_TOPIC_ID (100).
    *
+   * Type uuid, versions 13+, ignorable.
    * See {@linkcode ProduceRequestTopicProduceData.topicId}.
    */
   topicId?: string | undefined;
@@ -209,6 +213,7 @@ export interface ProduceRequestTopicProduceDataInit {
    * One entry for each partition to append to. The receiving broker must be the leader, or the
    * entry fails with NOT_LEADER_OR_FOLLOWER (6).
    *
+   * Type []PartitionProduceData, versions 0+.
    * See {@linkcode ProduceRequestTopicProduceData.partitionData}.
    */
   partitionData: readonly ProduceRequestPartitionProduceDataInit[];
@@ -282,6 +287,7 @@ export interface ProduceRequestInit {
    * batches require it, and WRITE permission on it, or they fail with
    * TRANSACTIONAL_ID_AUTHORIZATION_FAILED (53).
    *
+   * Type string, versions 3+, nullable in 3+, default null, entity type transactionalId.
    * See {@linkcode ProduceRequest.transactionalId}.
    */
   transactionalId?: string | null | undefined;
@@ -290,6 +296,7 @@ export interface ProduceRequestInit {
    * itself, and 0 never. Idempotent and transactional producers must use -1. Only -1 enforces
    * `min.insync.replicas` on the write.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ProduceRequest.acks}.
    */
   acks: number;
@@ -298,6 +305,7 @@ export interface ProduceRequestInit {
    * REQUEST_TIMED_OUT (7), but the records stay in its log. The Java producer sends
    * `request.timeout.ms`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ProduceRequest.timeoutMs}.
    */
   timeoutMs: number;
@@ -305,6 +313,7 @@ export interface ProduceRequestInit {
    * The records to append, grouped by topic. Each partition succeeds or fails independently of the
    * others.
    *
+   * Type []TopicProduceData, versions 0+.
    * See {@linkcode ProduceRequest.topicData}.
    */
   topicData: readonly ProduceRequestTopicProduceDataInit[];
@@ -514,12 +523,14 @@ export interface ProduceResponseBatchIndexAndErrorMessageInit {
   /**
    * The position of the invalid record within its batch, counted from 0.
    *
+   * Type int32, versions 8+.
    * See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndex}.
    */
   batchIndex: number;
   /**
    * Why this record is invalid, for people to read, or null if there are no details.
    *
+   * Type string, versions 8+, nullable in 8+, default null.
    * See {@linkcode ProduceResponseBatchIndexAndErrorMessage.batchIndexErrorMessage}.
    */
   batchIndexErrorMessage?: string | null | undefined;
@@ -559,6 +570,7 @@ export interface ProduceResponseLeaderIdAndEpochInit {
    * The node ID of the broker to retry on, or -1 if none is known. Its address is in
    * `nodeEndpoints`.
    *
+   * Type int32, versions 10+, default -1, entity type brokerId.
    * See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderId}.
    */
   leaderId?: number | undefined;
@@ -566,6 +578,7 @@ export interface ProduceResponseLeaderIdAndEpochInit {
    * The epoch of that leader, or -1 if unknown. The producer should switch only if this is newer
    * than the epoch in its own metadata.
    *
+   * Type int32, versions 10+, default -1.
    * See {@linkcode ProduceResponseLeaderIdAndEpoch.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -660,6 +673,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
   /**
    * The number of the partition that the batch was sent to, as in the request.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ProduceResponsePartitionProduceResponse.index}.
    */
   index: number;
@@ -668,6 +682,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * are retriable. Other errors include MESSAGE_TOO_LARGE (10), OUT_OF_ORDER_SEQUENCE_NUMBER (45),
    * INVALID_PRODUCER_EPOCH (47) and INVALID_RECORD (87).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ProduceResponsePartitionProduceResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -676,6 +691,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * records follow consecutively. A retry that the broker recognizes as a duplicate returns the
    * original offset.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ProduceResponsePartitionProduceResponse.baseOffset}.
    */
   baseOffset: bigint;
@@ -684,6 +700,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * the topic's `message.timestamp.type` is LogAppendTime. With CreateTime, it is normally -1 and
    * the producer's timestamps apply.
    *
+   * Type int64, versions 2+, default -1, ignorable.
    * See {@linkcode ProduceResponsePartitionProduceResponse.logAppendTimeMs}.
    */
   logAppendTimeMs?: bigint | undefined;
@@ -691,6 +708,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * The earliest offset that the partition retains, or -1 if unknown. After UNKNOWN_PRODUCER_ID
    * (59), the producer uses it to detect that retention removed its earlier records.
    *
+   * Type int64, versions 5+, default -1, ignorable.
    * See {@linkcode ProduceResponsePartitionProduceResponse.logStartOffset}.
    */
   logStartOffset?: bigint | undefined;
@@ -698,6 +716,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * The records that failed validation, such as those without a key on a compacted topic (KIP-467).
    * If there are any, the valid records of the batch were not appended either.
    *
+   * Type []BatchIndexAndErrorMessage, versions 8+, ignorable.
    * See {@linkcode ProduceResponsePartitionProduceResponse.recordErrors}.
    */
   recordErrors?: readonly ProduceResponseBatchIndexAndErrorMessageInit[] | undefined;
@@ -705,6 +724,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 8+, nullable in 8+, default null, ignorable.
    * See {@linkcode ProduceResponsePartitionProduceResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -712,6 +732,7 @@ export interface ProduceResponsePartitionProduceResponseInit {
    * The leader that this broker knows of, set with NOT_LEADER_OR_FOLLOWER (6) so that the producer
    * can retry without waiting for new metadata (KIP-951).
    *
+   * Type LeaderIdAndEpoch, versions 10+, tag 0 in 10+.
    * See {@linkcode ProduceResponsePartitionProduceResponse.currentLeader}.
    */
   currentLeader?: ProduceResponseLeaderIdAndEpochInit | undefined;
@@ -757,6 +778,7 @@ export interface ProduceResponseTopicProduceResponseInit {
   /**
    * The topic as it was named in the request. From version 13, `topicId` replaces it.
    *
+   * Type string, versions 0-12, ignorable, entity type topicName.
    * See {@linkcode ProduceResponseTopicProduceResponse.name}.
    */
   name?: string | undefined;
@@ -764,12 +786,14 @@ export interface ProduceResponseTopicProduceResponseInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 13+, ignorable.
    * See {@linkcode ProduceResponseTopicProduceResponse.topicId}.
    */
   topicId?: string | undefined;
   /**
    * The outcome for each partition of this topic. A batch is appended whole or not at all.
    *
+   * Type []PartitionProduceResponse, versions 0+.
    * See {@linkcode ProduceResponseTopicProduceResponse.partitionResponses}.
    */
   partitionResponses: readonly ProduceResponsePartitionProduceResponseInit[];
@@ -822,24 +846,28 @@ export interface ProduceResponseNodeEndpointInit {
   /**
    * The ID by which `currentLeader.leaderId` refers to this broker.
    *
+   * Type int32, versions 10+, entity type brokerId.
    * See {@linkcode ProduceResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 10+.
    * See {@linkcode ProduceResponseNodeEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 10+.
    * See {@linkcode ProduceResponseNodeEndpoint.port}.
    */
   port: number;
   /**
    * The node's `broker.rack` config, or null if it is not set.
    *
+   * Type string, versions 10+, nullable in 10+, default null.
    * See {@linkcode ProduceResponseNodeEndpoint.rack}.
    */
   rack?: string | null | undefined;
@@ -903,6 +931,7 @@ export interface ProduceResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []TopicProduceResponse, versions 0+.
    * See {@linkcode ProduceResponse.responses}.
    */
   responses: readonly ProduceResponseTopicProduceResponseInit[];
@@ -911,6 +940,7 @@ export interface ProduceResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, default 0, ignorable.
    * See {@linkcode ProduceResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -918,6 +948,7 @@ export interface ProduceResponseInit {
    * The addresses of the live brokers that `currentLeader` fields refer to, for the listener that
    * received the request (KIP-951). It is empty if no partition was redirected.
    *
+   * Type []NodeEndpoint, versions 10+, tag 0 in 10+.
    * See {@linkcode ProduceResponse.nodeEndpoints}.
    */
   nodeEndpoints?: readonly ProduceResponseNodeEndpointInit[] | undefined;

@@ -124,12 +124,14 @@ export interface ProducerIdsRecordInit {
   /**
    * The node ID of the broker that received the block. It is -1 in a snapshot.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode ProducerIdsRecord.brokerId}.
    */
   brokerId: number;
   /**
    * The epoch of that broker's registration when it requested the block. It is -1 in a snapshot.
    *
+   * Type int64, versions 0+, default -1.
    * See {@linkcode ProducerIdsRecord.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -137,6 +139,7 @@ export interface ProducerIdsRecordInit {
    * The first ID after the reserved block, where the next block will start. It must increase with
    * each record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ProducerIdsRecord.nextProducerId}.
    */
   nextProducerId: bigint;

@@ -165,6 +165,7 @@ export interface ProducerSnapshotProducerEntryInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.producerId}.
    */
   producerId: bigint;
@@ -172,6 +173,7 @@ export interface ProducerSnapshotProducerEntryInit {
    * The producer's latest epoch in this partition. Batches with a lower one are rejected with
    * INVALID_PRODUCER_EPOCH (47).
    *
+   * Type int16, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.epoch}.
    */
   epoch: number;
@@ -179,12 +181,14 @@ export interface ProducerSnapshotProducerEntryInit {
    * The sequence number of the last record in the producer's last batch, or -1 if there is none.
    * Its next batch must start with the following number.
    *
+   * Type int32, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.lastSequence}.
    */
   lastSequence: number;
   /**
    * The offset of the last record in the producer's last data batch, or -1 if there is none.
    *
+   * Type int64, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.lastOffset}.
    */
   lastOffset: bigint;
@@ -192,6 +196,7 @@ export interface ProducerSnapshotProducerEntryInit {
    * The last offset of that batch minus its first. From it, the broker recovers the batch's first
    * sequence number and offset, to recognize a retry.
    *
+   * Type int32, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.offsetDelta}.
    */
   offsetDelta: number;
@@ -199,6 +204,7 @@ export interface ProducerSnapshotProducerEntryInit {
    * The timestamp of the producer's last batch or transaction marker, in milliseconds since the
    * Unix epoch. The entry expires `producer.id.expiration.ms` later, unless a transaction is open.
    *
+   * Type int64, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.timestamp}.
    */
   timestamp: bigint;
@@ -206,6 +212,7 @@ export interface ProducerSnapshotProducerEntryInit {
    * The coordinator epoch in the producer's last transaction marker, or -1 if there was none.
    * Markers from a coordinator with a lower epoch are rejected.
    *
+   * Type int32, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.coordinatorEpoch}.
    */
   coordinatorEpoch: number;
@@ -213,6 +220,7 @@ export interface ProducerSnapshotProducerEntryInit {
    * Where the producer's open transaction starts in this partition, or -1 if none is open. The last
    * stable offset cannot advance past it.
    *
+   * Type int64, versions 1.
    * See {@linkcode ProducerSnapshotProducerEntry.currentTxnFirstOffset}.
    */
   currentTxnFirstOffset: bigint;
@@ -264,6 +272,7 @@ export interface ProducerSnapshotInit {
    * The CRC-32C checksum of all bytes after this field. If it does not match, the broker discards
    * the file and recovers from an older snapshot or the log.
    *
+   * Type uint32, versions 1.
    * See {@linkcode ProducerSnapshot.crc}.
    */
   crc?: number | undefined;
@@ -271,6 +280,7 @@ export interface ProducerSnapshotInit {
    * One entry for each producer ID that has written to the partition and has not expired. Only the
    * producer's last batch is described.
    *
+   * Type []ProducerEntry, versions 1.
    * See {@linkcode ProducerSnapshot.producerEntries}.
    */
   producerEntries?: readonly ProducerSnapshotProducerEntryInit[] | undefined;

@@ -159,6 +159,7 @@ export interface PushTelemetryRequestInit {
   /**
    * The ID that GetTelemetrySubscriptions returned. The zero UUID fails with INVALID_REQUEST (42).
    *
+   * Type uuid, versions 0+.
    * See {@linkcode PushTelemetryRequest.clientInstanceId}.
    */
   clientInstanceId: string;
@@ -166,6 +167,7 @@ export interface PushTelemetryRequestInit {
    * The value from the latest GetTelemetrySubscriptions response. If the subscription has changed
    * since then, the request fails with UNKNOWN_SUBSCRIPTION_ID (117).
    *
+   * Type int32, versions 0+.
    * See {@linkcode PushTelemetryRequest.subscriptionId}.
    */
   subscriptionId: number;
@@ -173,6 +175,7 @@ export interface PushTelemetryRequestInit {
    * Set this to true in the last push of a client that is closing. The broker accepts that push
    * before the interval has passed, and rejects later ones with INVALID_REQUEST (42).
    *
+   * Type bool, versions 0+.
    * See {@linkcode PushTelemetryRequest.terminating}.
    */
   terminating: boolean;
@@ -180,6 +183,7 @@ export interface PushTelemetryRequestInit {
    * How `metrics` is compressed: 0 for not at all, or one of the `acceptedCompressionTypes`, which
    * are 1 for gzip, 2 for snappy, 3 for lz4 and 4 for zstd.
    *
+   * Type int8, versions 0+.
    * See {@linkcode PushTelemetryRequest.compressionType}.
    */
   compressionType: number;
@@ -187,6 +191,7 @@ export interface PushTelemetryRequestInit {
    * An OpenTelemetry (OTLP) `MetricsData` message, serialized with Protocol Buffers and then
    * compressed. Its size must not exceed `telemetryMaxBytes`.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode PushTelemetryRequest.metrics}.
    */
   metrics: Uint8Array;
@@ -328,6 +333,7 @@ export interface PushTelemetryResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode PushTelemetryResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -336,6 +342,7 @@ export interface PushTelemetryResponseInit {
    * TELEMETRY_TOO_LARGE (118), THROTTLING_QUOTA_EXCEEDED (89) for an early push, and INVALID_RECORD
    * (87) if the plugin could not process the payload.
    *
+   * Type int16, versions 0+.
    * See {@linkcode PushTelemetryResponse.errorCode}.
    */
   errorCode?: number | undefined;

@@ -107,6 +107,7 @@ export interface QuorumStateDataVoterInit {
   /**
    * The node ID of a voting controller, as listed in `controller.quorum.voters`.
    *
+   * Type int32, versions 0.
    * See {@linkcode QuorumStateDataVoter.voterId}.
    */
   voterId: number;
@@ -199,12 +200,14 @@ export interface QuorumStateDataInit {
   /**
    * Unused. Kafka leaves it empty, and keeps the cluster ID in `meta.properties` instead.
    *
+   * Type string, versions 0.
    * See {@linkcode QuorumStateData.clusterId}.
    */
   clusterId?: string | undefined;
   /**
    * The node ID of the leader of `leaderEpoch`, or -1 if this replica does not know of one.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode QuorumStateData.leaderId}.
    */
   leaderId?: number | undefined;
@@ -212,6 +215,7 @@ export interface QuorumStateDataInit {
    * The latest election epoch that this replica knows of. Each new election increases it, whether
    * or not a leader is elected.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode QuorumStateData.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -219,6 +223,7 @@ export interface QuorumStateDataInit {
    * The node ID of the candidate that this replica voted for in `leaderEpoch`, or -1 if no vote is
    * recorded.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode QuorumStateData.votedId}.
    */
   votedId?: number | undefined;
@@ -226,12 +231,14 @@ export interface QuorumStateDataInit {
    * The metadata log directory ID of the candidate in `votedId`. It is the zero UUID if there is no
    * vote or the ID is not known.
    *
+   * Type uuid, versions 1+.
    * See {@linkcode QuorumStateData.votedDirectoryId}.
    */
   votedDirectoryId?: string | undefined;
   /**
    * Unused. Kafka leaves it at 0, and version 1 omits it.
    *
+   * Type int64, versions 0.
    * See {@linkcode QuorumStateData.appliedOffset}.
    */
   appliedOffset?: bigint | undefined;
@@ -239,6 +246,7 @@ export interface QuorumStateDataInit {
    * The voters of the quorum when the file was written. Version 1 omits them, because they are then
    * stored in a VotersRecord in the log.
    *
+   * Type []Voter, versions 0, nullable in 0.
    * See {@linkcode QuorumStateData.currentVoters}.
    */
   currentVoters?: readonly QuorumStateDataVoterInit[] | null | undefined;

@@ -140,6 +140,7 @@ export interface ReadShareGroupStateSummaryRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.partition}.
    */
   partition: number;
@@ -147,6 +148,7 @@ export interface ReadShareGroupStateSummaryRequestPartitionDataInit {
    * A leader epoch of the partition, which Kafka's share coordinator neither checks nor stores for
    * this request.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryRequestPartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -186,6 +188,7 @@ export interface ReadShareGroupStateSummaryRequestReadStateSummaryDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.topicId}.
    */
   topicId: string;
@@ -193,6 +196,7 @@ export interface ReadShareGroupStateSummaryRequestReadStateSummaryDataInit {
    * The partitions of this topic to summarize. One for which the group has no state is not an
    * error, and returns start offset -1.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryRequestReadStateSummaryData.partitions}.
    */
   partitions: readonly ReadShareGroupStateSummaryRequestPartitionDataInit[];
@@ -242,6 +246,7 @@ export interface ReadShareGroupStateSummaryRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryRequest.groupId}.
    */
   groupId: string;
@@ -249,6 +254,7 @@ export interface ReadShareGroupStateSummaryRequestInit {
    * The partitions to summarize, grouped by topic ID. The receiver must be the share coordinator of
    * each one.
    *
+   * Type []ReadStateSummaryData, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryRequest.topics}.
    */
   topics: readonly ReadShareGroupStateSummaryRequestReadStateSummaryDataInit[];
@@ -497,6 +503,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.partition}.
    */
   partition: number;
@@ -504,6 +511,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * 0 on success, even if the group has no state for the partition. Errors include
    * UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16) and CLUSTER_AUTHORIZATION_FAILED (31).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -511,6 +519,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -518,6 +527,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * The epoch with which the state was last initialized, or 0 if the group has no state for the
    * partition.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.stateEpoch}.
    */
   stateEpoch: number;
@@ -525,6 +535,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * The partition leader epoch that is stored with the state, which can be older than the current
    * one. It is 0 if the group has no state for the partition.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -532,6 +543,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * The share-partition start offset, before which no record is delivered any more. It is -1 if
    * there is no state or no offset has been stored yet.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.startOffset}.
    */
   startOffset: bigint;
@@ -539,6 +551,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultInit {
    * How many offsets from `startOffset` on are already acknowledged or archived, and so do not
    * count as lag (KIP-1226). It is -1 if it is not known.
    *
+   * Type int32, versions 1+, default -1, ignorable.
    * See {@linkcode ReadShareGroupStateSummaryResponsePartitionResult.deliveryCompleteCount}.
    */
   deliveryCompleteCount?: number | undefined;
@@ -577,12 +590,14 @@ export interface ReadShareGroupStateSummaryResponseReadStateSummaryResultInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.topicId}.
    */
   topicId: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []PartitionResult, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponseReadStateSummaryResult.partitions}.
    */
   partitions: readonly ReadShareGroupStateSummaryResponsePartitionResultInit[];
@@ -627,6 +642,7 @@ export interface ReadShareGroupStateSummaryResponseInit {
    * The outcome for each requested topic. It is empty if the request had an empty group ID, no
    * topics, or a topic without partitions.
    *
+   * Type []ReadStateSummaryResult, versions 0+.
    * See {@linkcode ReadShareGroupStateSummaryResponse.results}.
    */
   results: readonly ReadShareGroupStateSummaryResponseReadStateSummaryResultInit[];

@@ -142,6 +142,7 @@ export interface ReadShareGroupStateRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateRequestPartitionData.partition}.
    */
   partition: number;
@@ -149,6 +150,7 @@ export interface ReadShareGroupStateRequestPartitionDataInit {
    * The sender's leader epoch for the partition. The coordinator stores a higher one than it has,
    * and rejects a lower one with FENCED_LEADER_EPOCH (74). With -1, it does neither.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateRequestPartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -188,6 +190,7 @@ export interface ReadShareGroupStateRequestReadStateDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ReadShareGroupStateRequestReadStateData.topicId}.
    */
   topicId: string;
@@ -195,6 +198,7 @@ export interface ReadShareGroupStateRequestReadStateDataInit {
    * The partitions of this topic to read. One whose state has not been initialized fails with
    * INVALID_REQUEST (42).
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode ReadShareGroupStateRequestReadStateData.partitions}.
    */
   partitions: readonly ReadShareGroupStateRequestPartitionDataInit[];
@@ -244,6 +248,7 @@ export interface ReadShareGroupStateRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode ReadShareGroupStateRequest.groupId}.
    */
   groupId: string;
@@ -251,6 +256,7 @@ export interface ReadShareGroupStateRequestInit {
    * The partitions whose state to load, grouped by topic ID. The receiver must be the share
    * coordinator of each one.
    *
+   * Type []ReadStateData, versions 0+.
    * See {@linkcode ReadShareGroupStateRequest.topics}.
    */
   topics: readonly ReadShareGroupStateRequestReadStateDataInit[];
@@ -468,12 +474,14 @@ export interface ReadShareGroupStateResponseStateBatchInit {
    * The offset at which this range of records with the same state and delivery count starts,
    * inclusive.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ReadShareGroupStateResponseStateBatch.firstOffset}.
    */
   firstOffset: bigint;
   /**
    * The offset at which the range ends, inclusive. It equals `firstOffset` for a single record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ReadShareGroupStateResponseStateBatch.lastOffset}.
    */
   lastOffset: bigint;
@@ -482,6 +490,7 @@ export interface ReadShareGroupStateResponseStateBatchInit {
    * archived to a dead-letter queue (KIP-1191), and 4 if they are archived and will not be
    * delivered again. The acquired state, 1, is not stored.
    *
+   * Type int8, versions 0+.
    * See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryState}.
    */
   deliveryState: number;
@@ -489,6 +498,7 @@ export interface ReadShareGroupStateResponseStateBatchInit {
    * How many delivery attempts have been made for these records. The leader archives a record that
    * reaches `group.share.delivery.count.limit`, or the group's own limit, without being accepted.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ReadShareGroupStateResponseStateBatch.deliveryCount}.
    */
   deliveryCount: number;
@@ -562,6 +572,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.partition}.
    */
   partition: number;
@@ -569,6 +580,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
    * 0 if the state was read. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR (16),
    * FENCED_LEADER_EPOCH (74), and INVALID_REQUEST (42) if the state has not been initialized.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -576,6 +588,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -583,6 +596,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
    * The epoch with which the state was last initialized. The leader repeats it in
    * WriteShareGroupState, so that writes from before a reset can be rejected.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.stateEpoch}.
    */
   stateEpoch: number;
@@ -590,6 +604,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
    * The share-partition start offset, before which no record is delivered any more. With -1, the
    * leader chooses it by the group's `share.auto.offset.reset` config.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.startOffset}.
    */
   startOffset: bigint;
@@ -597,6 +612,7 @@ export interface ReadShareGroupStateResponsePartitionResultInit {
    * The stored states of ranges of records from `startOffset` on. Records that no range covers are
    * available and have no recorded delivery attempts.
    *
+   * Type []StateBatch, versions 0+.
    * See {@linkcode ReadShareGroupStateResponsePartitionResult.stateBatches}.
    */
   stateBatches: readonly ReadShareGroupStateResponseStateBatchInit[];
@@ -635,12 +651,14 @@ export interface ReadShareGroupStateResponseReadStateResultInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ReadShareGroupStateResponseReadStateResult.topicId}.
    */
   topicId: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []PartitionResult, versions 0+.
    * See {@linkcode ReadShareGroupStateResponseReadStateResult.partitions}.
    */
   partitions: readonly ReadShareGroupStateResponsePartitionResultInit[];
@@ -683,6 +701,7 @@ export interface ReadShareGroupStateResponseInit {
    * The outcome for each requested topic. It is empty if the request had an empty group ID, no
    * topics, or a topic without partitions.
    *
+   * Type []ReadStateResult, versions 0+.
    * See {@linkcode ReadShareGroupStateResponse.results}.
    */
   results: readonly ReadShareGroupStateResponseReadStateResultInit[];

@@ -162,6 +162,7 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
    * The listener's name in the broker configuration. It is often the same as its security protocol,
    * such as `PLAINTEXT`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.name}.
    */
   name: string;
@@ -169,6 +170,7 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
    * The host name or IP address from the broker's `advertised.listeners`, which Metadata returns to
    * clients of this listener.
    *
+   * Type string, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.host}.
    */
   host: string;
@@ -176,6 +178,7 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
    * The TCP port from the broker's `advertised.listeners`, which can differ from the port that it
    * binds to.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.port}.
    */
   port: number;
@@ -183,6 +186,7 @@ export interface RegisterBrokerRecordBrokerEndpointInit {
    * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
    * or 3 for SASL_SSL.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerEndpoint.securityProtocol}.
    */
   securityProtocol: number;
@@ -229,6 +233,7 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
   /**
    * Identifies the feature, for example `metadata.version`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerFeature.name}.
    */
   name: string;
@@ -236,6 +241,7 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
    * The lowest level of the feature that the broker can run. 0 means that it can also run with the
    * feature disabled.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
@@ -243,6 +249,7 @@ export interface RegisterBrokerRecordBrokerFeatureInit {
    * The highest level of the feature that the broker can run, inclusive. The controller rejects a
    * registration whose range does not contain the cluster's finalized level.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RegisterBrokerRecordBrokerFeature.maxSupportedVersion}.
    */
   maxSupportedVersion: number;
@@ -383,12 +390,14 @@ export interface RegisterBrokerRecordInit {
   /**
    * The node ID of the broker. A later record with the same ID replaces this registration.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode RegisterBrokerRecord.brokerId}.
    */
   brokerId: number;
   /**
    * Whether the broker ran in ZooKeeper mode and registered as part of a migration to KRaft.
    *
+   * Type bool, versions 2+, default false.
    * See {@linkcode RegisterBrokerRecord.isMigratingZkBroker}.
    */
   isMigratingZkBroker?: boolean | undefined;
@@ -396,6 +405,7 @@ export interface RegisterBrokerRecordInit {
    * A random UUID that the broker generates each time it starts. It distinguishes two processes
    * with the same node ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RegisterBrokerRecord.incarnationId}.
    */
   incarnationId: string;
@@ -403,12 +413,14 @@ export interface RegisterBrokerRecordInit {
    * Identifies this registration. It is normally the offset of this record, so it increases each
    * time the broker registers.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RegisterBrokerRecord.brokerEpoch}.
    */
   brokerEpoch: bigint;
   /**
    * The addresses that the broker advertises, one for each listener.
    *
+   * Type []BrokerEndpoint, versions 0+.
    * See {@linkcode RegisterBrokerRecord.endPoints}.
    */
   endPoints: readonly RegisterBrokerRecordBrokerEndpointInit[];
@@ -416,12 +428,14 @@ export interface RegisterBrokerRecordInit {
    * The range of levels that the broker can run for each feature. The controller rejects an
    * UpdateFeatures request for a level outside it, even while the broker is down.
    *
+   * Type []BrokerFeature, versions 0+.
    * See {@linkcode RegisterBrokerRecord.features}.
    */
   features: readonly RegisterBrokerRecordBrokerFeatureInit[];
   /**
    * The broker's `broker.rack` setting, or null if it is not set.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode RegisterBrokerRecord.rack}.
    */
   rack: string | null;
@@ -429,18 +443,21 @@ export interface RegisterBrokerRecordInit {
    * Whether the broker is out of service. A fenced broker cannot lead any partition until it is
    * unfenced.
    *
+   * Type bool, versions 0+, default true.
    * See {@linkcode RegisterBrokerRecord.fenced}.
    */
   fenced?: boolean | undefined;
   /**
    * Whether the broker is handing over the leadership of its partitions in order to shut down.
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode RegisterBrokerRecord.inControlledShutdown}.
    */
   inControlledShutdown?: boolean | undefined;
   /**
    * The IDs of the broker's usable log directories. It is empty if the broker reported none.
    *
+   * Type []uuid, versions 3+, tag 0 in 3+.
    * See {@linkcode RegisterBrokerRecord.logDirs}.
    */
   logDirs?: readonly string[] | undefined;
@@ -448,6 +465,7 @@ export interface RegisterBrokerRecordInit {
    * The IDs of the log directories that accept no new replicas, or null if the broker did not
    * report them.
    *
+   * Type []uuid, versions 4+, nullable in 4+, tag 1 in 4+, default null.
    * See {@linkcode RegisterBrokerRecord.cordonedLogDirs}.
    */
   cordonedLogDirs?: readonly string[] | null | undefined;
@@ -455,6 +473,7 @@ export interface RegisterBrokerRecordInit {
    * The pod that the broker belongs to, or null if it has none. A pod is a named group of brokers,
    * such as the canaries of a rollout (KIP-1095).
    *
+   * Type string, versions 0+, nullable in 0+, tag 2 in 0+, default null, ignorable.
    * See {@linkcode RegisterBrokerRecord.pod}.
    *
    * @experimental

@@ -152,18 +152,21 @@ export interface RegisterControllerRecordControllerEndpointInit {
   /**
    * The listener's name in `controller.listener.names`, such as `CONTROLLER`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerEndpoint.name}.
    */
   name: string;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerEndpoint.port}.
    */
   port: number;
@@ -171,6 +174,7 @@ export interface RegisterControllerRecordControllerEndpointInit {
    * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
    * or 3 for SASL_SSL.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerEndpoint.securityProtocol}.
    */
   securityProtocol: number;
@@ -217,6 +221,7 @@ export interface RegisterControllerRecordControllerFeatureInit {
   /**
    * Identifies the feature, for example `metadata.version`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerFeature.name}.
    */
   name: string;
@@ -224,6 +229,7 @@ export interface RegisterControllerRecordControllerFeatureInit {
    * The lowest level of the feature that the controller can run. 0 means that it can also run with
    * the feature disabled.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
@@ -231,6 +237,7 @@ export interface RegisterControllerRecordControllerFeatureInit {
    * The highest level of the feature that the controller can run, and so the highest to which the
    * cluster can be upgraded.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RegisterControllerRecordControllerFeature.maxSupportedVersion}.
    */
   maxSupportedVersion: number;
@@ -307,6 +314,7 @@ export interface RegisterControllerRecordInit {
   /**
    * The controller's `node.id` config. A later record with the same ID replaces this registration.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RegisterControllerRecord.controllerId}.
    */
   controllerId: number;
@@ -314,6 +322,7 @@ export interface RegisterControllerRecordInit {
    * A random UUID that the controller generates each time it starts. It distinguishes two processes
    * with the same node ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RegisterControllerRecord.incarnationId}.
    */
   incarnationId: string;
@@ -321,6 +330,7 @@ export interface RegisterControllerRecordInit {
    * Whether the controller is configured to migrate a cluster from ZooKeeper (KIP-866). Kafka 4
    * always writes false.
    *
+   * Type bool, versions 0+.
    * See {@linkcode RegisterControllerRecord.zkMigrationReady}.
    */
   zkMigrationReady: boolean;
@@ -328,6 +338,7 @@ export interface RegisterControllerRecordInit {
    * The controller's addresses, one for each controller listener. DescribeCluster returns them to
    * admin clients that use `bootstrap.controllers`.
    *
+   * Type []ControllerEndpoint, versions 0+.
    * See {@linkcode RegisterControllerRecord.endPoints}.
    */
   endPoints: readonly RegisterControllerRecordControllerEndpointInit[];
@@ -335,6 +346,7 @@ export interface RegisterControllerRecordInit {
    * The range of levels that the controller can run for each feature. The active controller rejects
    * an update to a level outside that range.
    *
+   * Type []ControllerFeature, versions 0+.
    * See {@linkcode RegisterControllerRecord.features}.
    */
   features: readonly RegisterControllerRecordControllerFeatureInit[];

@@ -157,6 +157,7 @@ export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit {
    * The name of the topic that the data belongs to. A topic that is created again has the same name
    * but a different `id`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.name}.
    */
   name: string;
@@ -164,12 +165,14 @@ export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit {
    * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
    * topic with the same name.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.id}.
    */
   id: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordTopicIdPartitionEntry.partition}.
    */
   partition: number;
@@ -209,6 +212,7 @@ export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit {
    * The partition whose log the segment is part of. It determines which partition of
    * `__remote_log_metadata` holds this record.
    *
+   * Type TopicIdPartitionEntry, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.topicIdPartition}.
    */
   topicIdPartition: RemoteLogSegmentMetadataRecordTopicIdPartitionEntryInit;
@@ -216,6 +220,7 @@ export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit {
    * A random UUID that the leader generates for each attempt to copy a segment, so that a retry
    * never overwrites an earlier copy.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry.id}.
    */
   id: string;
@@ -253,6 +258,7 @@ export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit {
   /**
    * An epoch of the partition's leader that covers some of the segment's offsets.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -260,6 +266,7 @@ export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit {
    * Where this epoch begins within the segment. For an epoch that began in an earlier segment, it
    * is `startOffset`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry.offset}.
    */
   offset: bigint;
@@ -390,12 +397,14 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * Identifies this copy of the segment in remote storage. Later updates refer to the segment by
    * it.
    *
+   * Type RemoteLogSegmentIdEntry, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentId}.
    */
   remoteLogSegmentId: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryInit;
   /**
    * The segment's base offset, which is the lowest offset that it can contain.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.startOffset}.
    */
   startOffset: bigint;
@@ -403,12 +412,14 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * The last offset that the segment covers, inclusive. It is one less than the base offset of the
    * next segment.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.endOffset}.
    */
   endOffset: bigint;
   /**
    * The node ID of the broker that copies the segment, which led the partition at that time.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.brokerId}.
    */
   brokerId: number;
@@ -416,6 +427,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * The largest record timestamp in the segment, in milliseconds since the Unix epoch. It is used
    * for `retention.ms` and to look up offsets by time.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.maxTimestampMs}.
    */
   maxTimestampMs: bigint;
@@ -423,6 +435,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * When the broker created this record, in milliseconds since the Unix epoch. It is unrelated to
    * the timestamps in the segment.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.eventTimestampMs}.
    */
   eventTimestampMs: bigint;
@@ -430,6 +443,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * The leader epochs that the segment spans, with the offset at which each begins. A broker uses
    * them to check that the segment belongs to its log's history.
    *
+   * Type []SegmentLeaderEpochEntry, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.segmentLeaderEpochs}.
    */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryInit[];
@@ -437,6 +451,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * The size of the segment's log file, without its indexes. It counts toward the topic's
    * `retention.bytes`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.segmentSizeInBytes}.
    */
   segmentSizeInBytes: number;
@@ -444,6 +459,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * Opaque data from the remote storage plugin, or null. It is normally null here, because the
    * plugin returns it only when the copy finishes.
    *
+   * Type bytes, versions 0+, nullable in 0+, default null.
    * See {@linkcode RemoteLogSegmentMetadataRecord.customMetadata}.
    */
   customMetadata?: Uint8Array | null | undefined;
@@ -451,6 +467,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * One of 0 (copy started), 1 (copy finished), 2 (deletion started) or 3 (deletion finished). A
    * new segment must be in state 0, and cannot be read until it reaches 1.
    *
+   * Type int8, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.remoteLogSegmentState}.
    */
   remoteLogSegmentState: number;
@@ -458,6 +475,7 @@ export interface RemoteLogSegmentMetadataRecordInit {
    * True if the segment has no index of aborted transactions, so that `read_committed` fetches need
    * not download one. It is false in older records, even if there is no index.
    *
+   * Type bool, versions 0+, tag 0 in 0+.
    * See {@linkcode RemoteLogSegmentMetadataRecord.txnIndexEmpty}.
    */
   txnIndexEmpty?: boolean | undefined;

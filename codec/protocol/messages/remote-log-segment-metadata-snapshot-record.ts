@@ -142,6 +142,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryIn
   /**
    * An epoch of the partition's leader that covers some of the segment's offsets.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -149,6 +150,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryIn
    * Where this epoch begins within the segment. For an epoch that began in an earlier segment, it
    * is `startOffset`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry.offset}.
    */
   offset: bigint;
@@ -278,12 +280,14 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * The random UUID of this copy of the segment, as in `remoteLogSegmentId` of its
    * RemoteLogSegmentMetadataRecord.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentId}.
    */
   segmentId: string;
   /**
    * The segment's base offset, which is the lowest offset that it can contain.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.startOffset}.
    */
   startOffset: bigint;
@@ -291,12 +295,14 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * The last offset that the segment covers, inclusive. It is one less than the base offset of the
    * next segment.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.endOffset}.
    */
   endOffset: bigint;
   /**
    * The node ID of the broker that made the latest change to the segment's state.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.brokerId}.
    */
   brokerId: number;
@@ -304,12 +310,14 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * The largest record timestamp in the segment, in milliseconds since the Unix epoch. It is used
    * for `retention.ms` and to look up offsets by time.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.maxTimestampMs}.
    */
   maxTimestampMs: bigint;
   /**
    * When the segment's state last changed, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.eventTimestampMs}.
    */
   eventTimestampMs: bigint;
@@ -317,6 +325,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * The leader epochs that the segment spans, with the offset at which each begins. A broker uses
    * them to check that the segment belongs to its log's history.
    *
+   * Type []SegmentLeaderEpochEntry, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentLeaderEpochs}.
    */
   segmentLeaderEpochs: readonly RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryInit[];
@@ -324,6 +333,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * The size of the segment's log file, without its indexes. It counts toward the topic's
    * `retention.bytes`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.segmentSizeInBytes}.
    */
   segmentSizeInBytes: number;
@@ -331,6 +341,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * Opaque data that the remote storage plugin returned when it copied the segment, such as a
    * location, or null if it returned none.
    *
+   * Type bytes, versions 0+, nullable in 0+, default null.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.customMetadata}.
    */
   customMetadata?: Uint8Array | null | undefined;
@@ -338,6 +349,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * The segment's state at the time of the snapshot: 0 (copy started), 1 (copy finished), 2
    * (deletion started) or 3 (deletion finished).
    *
+   * Type int8, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.remoteLogSegmentState}.
    */
   remoteLogSegmentState: number;
@@ -345,6 +357,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordInit {
    * True if the segment has no index of aborted transactions, so that `read_committed` fetches need
    * not download one. It is false in older records, even if there is no index.
    *
+   * Type bool, versions 0+, tag 0 in 0+.
    * See {@linkcode RemoteLogSegmentMetadataSnapshotRecord.txnIndexEmpty}.
    */
   txnIndexEmpty?: boolean | undefined;

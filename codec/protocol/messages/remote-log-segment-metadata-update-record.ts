@@ -147,6 +147,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit {
    * The name of the topic that the data belongs to. A topic that is created again has the same name
    * but a different `id`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.name}.
    */
   name: string;
@@ -154,12 +155,14 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit {
    * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
    * topic with the same name.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.id}.
    */
   id: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry.partition}.
    */
   partition: number;
@@ -199,6 +202,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit
    * The partition whose log the segment is part of. It determines which partition of
    * `__remote_log_metadata` holds this record.
    *
+   * Type TopicIdPartitionEntry, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.topicIdPartition}.
    */
   topicIdPartition: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryInit;
@@ -206,6 +210,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit
    * A random UUID that the leader generates for each attempt to copy a segment, so that a retry
    * never overwrites an earlier copy.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry.id}.
    */
   id: string;
@@ -281,6 +286,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordInit {
   /**
    * The segment to update, exactly as in the RemoteLogSegmentMetadataRecord that added it.
    *
+   * Type RemoteLogSegmentIdEntry, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentId}.
    */
   remoteLogSegmentId: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryInit;
@@ -288,12 +294,14 @@ export interface RemoteLogSegmentMetadataUpdateRecordInit {
    * The node ID of the broker that made this change. It need not be the one that copied the
    * segment.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.brokerId}.
    */
   brokerId: number;
   /**
    * When the broker made this change, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.eventTimestampMs}.
    */
   eventTimestampMs: bigint;
@@ -301,6 +309,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordInit {
    * Opaque data that the remote storage plugin returned for the copy, or null. It replaces the
    * earlier value, and `remote.log.metadata.custom.metadata.max.bytes` limits its size.
    *
+   * Type bytes, versions 0+, nullable in 0+, default null.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.customMetadata}.
    */
   customMetadata?: Uint8Array | null | undefined;
@@ -308,6 +317,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordInit {
    * The new state: 1 when the copy has finished and can be read, 2 when deletion has started, or 3
    * when it has finished.
    *
+   * Type int8, versions 0+.
    * See {@linkcode RemoteLogSegmentMetadataUpdateRecord.remoteLogSegmentState}.
    */
   remoteLogSegmentState: number;

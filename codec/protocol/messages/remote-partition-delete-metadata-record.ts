@@ -142,6 +142,7 @@ export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit {
    * The name of the topic that the data belongs to. A topic that is created again has the same name
    * but a different `id`.
    *
+   * Type string, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.name}.
    */
   name: string;
@@ -149,12 +150,14 @@ export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit {
    * The UUID of the topic (KIP-516), which keeps its remote data apart from that of an earlier
    * topic with the same name.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.id}.
    */
   id: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry.partition}.
    */
   partition: number;
@@ -220,18 +223,21 @@ export interface RemotePartitionDeleteMetadataRecordInit {
   /**
    * The partition whose remote segments are all to be deleted.
    *
+   * Type TopicIdPartitionEntry, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecord.topicIdPartition}.
    */
   topicIdPartition: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryInit;
   /**
    * The ID of the node that moved the deletion to this state.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecord.brokerId}.
    */
   brokerId: number;
   /**
    * When the deletion reached this state, in milliseconds since the Unix epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecord.eventTimestampMs}.
    */
   eventTimestampMs: bigint;
@@ -239,6 +245,7 @@ export interface RemotePartitionDeleteMetadataRecordInit {
    * 0 if the partition is marked for deletion, 1 if deletion of its segments has started, or 2 if
    * it has finished.
    *
+   * Type int8, versions 0+.
    * See {@linkcode RemotePartitionDeleteMetadataRecord.remotePartitionDeleteState}.
    */
   remotePartitionDeleteState: number;

@@ -120,6 +120,7 @@ export interface RemoveAccessControlEntryRecordInit {
   /**
    * The `id` of the AccessControlEntryRecord that created the ACL, which must still exist.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoveAccessControlEntryRecord.id}.
    */
   id: string;

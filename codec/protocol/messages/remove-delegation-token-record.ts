@@ -126,6 +126,7 @@ export interface RemoveDelegationTokenRecordInit {
    * The `tokenId` of the DelegationTokenRecord that created the token. Clients can no longer
    * authenticate with it.
    *
+   * Type string, versions 0+.
    * See {@linkcode RemoveDelegationTokenRecord.tokenId}.
    */
   tokenId: string;

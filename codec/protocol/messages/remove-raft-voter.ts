@@ -150,12 +150,14 @@ export interface RemoveRaftVoterRequestInit {
    * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode RemoveRaftVoterRequest.clusterId}.
    */
   clusterId: string | null;
   /**
    * The `node.id` config of the controller to remove. The only remaining voter cannot be removed.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoveRaftVoterRequest.voterId}.
    */
   voterId: number;
@@ -163,6 +165,7 @@ export interface RemoveRaftVoterRequestInit {
    * The directory ID with which the voter is recorded, as DescribeQuorum returns it. If it does not
    * match, the request fails with VOTER_NOT_FOUND (127).
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoveRaftVoterRequest.voterDirectoryId}.
    */
   voterDirectoryId: string;
@@ -302,6 +305,7 @@ export interface RemoveRaftVoterResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RemoveRaftVoterResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -310,6 +314,7 @@ export interface RemoveRaftVoterResponseInit {
    * VOTER_NOT_FOUND (127), and UNSUPPORTED_VERSION (35) if the quorum is static (`kraft.version`
    * 0).
    *
+   * Type int16, versions 0+.
    * See {@linkcode RemoveRaftVoterResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -317,6 +322,7 @@ export interface RemoveRaftVoterResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, ignorable.
    * See {@linkcode RemoveRaftVoterResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;

@@ -104,6 +104,7 @@ export interface RemoveTopicRecordInit {
    * The ID from the TopicRecord of the topic to delete. The name becomes free for a new topic,
    * which gets a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode RemoveTopicRecord.topicId}.
    */
   topicId: string;

@@ -132,6 +132,7 @@ export interface RemoveUserScramCredentialRecordInit {
   /**
    * The user whose credential is deleted, without a `User:` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode RemoveUserScramCredentialRecord.name}.
    */
   name: string;
@@ -139,6 +140,7 @@ export interface RemoveUserScramCredentialRecordInit {
    * Which credential to delete: 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. The user's credential
    * for the other mechanism remains.
    *
+   * Type int8, versions 0+.
    * See {@linkcode RemoveUserScramCredentialRecord.mechanism}.
    */
   mechanism: number;

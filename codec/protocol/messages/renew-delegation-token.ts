@@ -147,6 +147,7 @@ export interface RenewDelegationTokenRequestInit {
    * The secret that identifies the token, as the raw bytes that CreateDelegationToken returned and
    * not their Base64 form. An unknown value fails with DELEGATION_TOKEN_NOT_FOUND (62).
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode RenewDelegationTokenRequest.hmac}.
    */
   hmac: Uint8Array;
@@ -154,6 +155,7 @@ export interface RenewDelegationTokenRequestInit {
    * How long the token should remain valid from now, in milliseconds. In KRaft, it is capped at
    * `delegation.token.expiry.time.ms`, and -1 selects that value.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RenewDelegationTokenRequest.renewPeriodMs}. Default: -1.
    */
   renewPeriodMs?: bigint | undefined;
@@ -306,6 +308,7 @@ export interface RenewDelegationTokenResponseInit {
    * DELEGATION_TOKEN_EXPIRED (66), and DELEGATION_TOKEN_OWNER_MISMATCH (63) if the sender is
    * neither the owner nor a renewer.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RenewDelegationTokenResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -313,6 +316,7 @@ export interface RenewDelegationTokenResponseInit {
    * When the token now expires, in milliseconds since the Unix epoch. It is never later than the
    * token's maximum timestamp, and is meaningless on an error.
    *
+   * Type int64, versions 0+.
    * See {@linkcode RenewDelegationTokenResponse.expiryTimestampMs}.
    */
   expiryTimestampMs: bigint;
@@ -321,6 +325,7 @@ export interface RenewDelegationTokenResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RenewDelegationTokenResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;

@@ -139,6 +139,7 @@ export interface RequestHeaderInit {
   /**
    * The number of the API that the request body belongs to, such as 3 for Metadata.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RequestHeader.requestApiKey}.
    */
   requestApiKey: number;
@@ -146,6 +147,7 @@ export interface RequestHeaderInit {
    * The version of the request body. Together with the API key, it determines the version of this
    * header.
    *
+   * Type int16, versions 0+.
    * See {@linkcode RequestHeader.requestApiVersion}.
    */
   requestApiVersion: number;
@@ -153,6 +155,7 @@ export interface RequestHeaderInit {
    * A number that the client chooses. The broker copies it into the response, so that the client
    * can match the two.
    *
+   * Type int32, versions 0+.
    * See {@linkcode RequestHeader.correlationId}.
    */
   correlationId: number;
@@ -160,6 +163,7 @@ export interface RequestHeaderInit {
    * A name that the client chooses for itself, used in the broker's logs and quotas. Kafka treats
    * null as an empty string.
    *
+   * Type string, versions 1+, nullable in 1+, ignorable.
    * See {@linkcode RequestHeader.clientId}.
    */
   clientId?: string | null | undefined;

@@ -110,6 +110,7 @@ export interface ResponseHeaderInit {
    * The number from the request's header. A response contains no API key or version, so the client
    * needs the matching request to decode it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ResponseHeader.correlationId}.
    */
   correlationId: number;

@@ -129,6 +129,7 @@ export interface SaslAuthenticateRequestInit {
    * The client's next message in the format of the chosen mechanism, such as the user name and
    * password for PLAIN or the client-first message for SCRAM.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode SaslAuthenticateRequest.authBytes}.
    */
   authBytes: Uint8Array;
@@ -284,6 +285,7 @@ export interface SaslAuthenticateResponseInit {
    * 0 if this step succeeded, although more may follow. Errors are SASL_AUTHENTICATION_FAILED (58)
    * for rejected credentials and ILLEGAL_SASL_STATE (34) for a request that is out of sequence.
    *
+   * Type int16, versions 0+.
    * See {@linkcode SaslAuthenticateResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -291,6 +293,7 @@ export interface SaslAuthenticateResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode SaslAuthenticateResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -298,6 +301,7 @@ export interface SaslAuthenticateResponseInit {
    * The server's challenge or final message, in the format of the mechanism. It is empty if the
    * mechanism has nothing to send, as when PLAIN succeeds.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode SaslAuthenticateResponse.authBytes}.
    */
   authBytes: Uint8Array;
@@ -306,6 +310,7 @@ export interface SaslAuthenticateResponseInit {
    * set only in the last step, and is limited by `connections.max.reauth.ms` and the expiry of the
    * credential.
    *
+   * Type int64, versions 1+, default 0, ignorable.
    * See {@linkcode SaslAuthenticateResponse.sessionLifetimeMs}.
    */
   sessionLifetimeMs?: bigint | undefined;

@@ -121,6 +121,7 @@ export interface SaslHandshakeRequestInit {
    * The mechanism to authenticate with, such as `PLAIN`, `SCRAM-SHA-256`, `SCRAM-SHA-512`,
    * `OAUTHBEARER` or `GSSAPI`. It must be in the listener's `sasl.enabled.mechanisms`.
    *
+   * Type string, versions 0+.
    * See {@linkcode SaslHandshakeRequest.mechanism}.
    */
   mechanism: string;
@@ -242,6 +243,7 @@ export interface SaslHandshakeResponseInit {
    * or ILLEGAL_SASL_STATE (34) if no handshake is expected, as on a listener that does not use
    * SASL.
    *
+   * Type int16, versions 0+.
    * See {@linkcode SaslHandshakeResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -249,6 +251,7 @@ export interface SaslHandshakeResponseInit {
    * The listener's `sasl.enabled.mechanisms`. They are also returned with
    * UNSUPPORTED_SASL_MECHANISM (33), so that the client can report the alternatives.
    *
+   * Type []string, versions 0+.
    * See {@linkcode SaslHandshakeResponse.mechanisms}.
    */
   mechanisms: readonly string[];

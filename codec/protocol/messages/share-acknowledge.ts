@@ -154,6 +154,7 @@ export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
    * The offset at which the acknowledged range starts, inclusive. It must not be greater than
    * `lastOffset`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.firstOffset}.
    */
   firstOffset: bigint;
@@ -161,6 +162,7 @@ export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
    * The offset at which the acknowledged range ends, inclusive. It equals `firstOffset` for a
    * single record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.lastOffset}.
    */
   lastOffset: bigint;
@@ -169,6 +171,7 @@ export interface ShareAcknowledgeRequestAcknowledgementBatchInit {
    * accept, 2 to release for redelivery, 3 to reject for good, and, from version 2, 4 to renew the
    * acquisition lock.
    *
+   * Type []int8, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgementBatch.acknowledgeTypes}.
    */
   acknowledgeTypes: readonly number[];
@@ -206,6 +209,7 @@ export interface ShareAcknowledgeRequestAcknowledgePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -213,6 +217,7 @@ export interface ShareAcknowledgeRequestAcknowledgePartitionInit {
    * The outcomes of records that the member holds, as ranges in ascending order that do not
    * overlap. A malformed range fails the whole partition with INVALID_REQUEST (42).
    *
+   * Type []AcknowledgementBatch, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgePartition.acknowledgementBatches}.
    */
   acknowledgementBatches: readonly ShareAcknowledgeRequestAcknowledgementBatchInit[];
@@ -252,6 +257,7 @@ export interface ShareAcknowledgeRequestAcknowledgeTopicInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.topicId}.
    */
   topicId: string;
@@ -259,6 +265,7 @@ export interface ShareAcknowledgeRequestAcknowledgeTopicInit {
    * The partitions of this topic in which the member acknowledges records. Each succeeds or fails
    * on its own.
    *
+   * Type []AcknowledgePartition, versions 0+.
    * See {@linkcode ShareAcknowledgeRequestAcknowledgeTopic.partitions}.
    */
   partitions: readonly ShareAcknowledgeRequestAcknowledgePartitionInit[];
@@ -338,6 +345,7 @@ export interface ShareAcknowledgeRequestInit {
    * The share group of the consumer, from its `group.id` config. Although the type allows null, the
    * broker rejects it with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+, nullable in 0+, default null, entity type groupId.
    * See {@linkcode ShareAcknowledgeRequest.groupId}.
    */
   groupId?: string | null | undefined;
@@ -345,6 +353,7 @@ export interface ShareAcknowledgeRequestInit {
    * The ID that the consumer uses in ShareGroupHeartbeat. With `groupId`, it identifies the share
    * session and the holder of acquired records. It must have 1 to 36 characters.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ShareAcknowledgeRequest.memberId}.
    */
   memberId: string | null;
@@ -353,6 +362,7 @@ export interface ShareAcknowledgeRequestInit {
    * session and release the records that the member still holds. 0 fails with
    * INVALID_SHARE_SESSION_EPOCH (123), because only ShareFetch opens a session.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeRequest.shareSessionEpoch}.
    */
   shareSessionEpoch: number;
@@ -360,6 +370,7 @@ export interface ShareAcknowledgeRequestInit {
    * Must be true if any acknowledgement has type 4, which renews a lock (KIP-1222). Otherwise that
    * partition fails with INVALID_REQUEST (42).
    *
+   * Type bool, versions 2+, default false.
    * See {@linkcode ShareAcknowledgeRequest.isRenewAck}.
    */
   isRenewAck?: boolean | undefined;
@@ -367,6 +378,7 @@ export interface ShareAcknowledgeRequestInit {
    * The acknowledgements, grouped by topic ID. It can be empty in a request that only closes the
    * session.
    *
+   * Type []AcknowledgeTopic, versions 0+.
    * See {@linkcode ShareAcknowledgeRequest.topics}.
    */
   topics: readonly ShareAcknowledgeRequestAcknowledgeTopicInit[];
@@ -637,6 +649,7 @@ export interface ShareAcknowledgeResponseLeaderIdAndEpochInit {
    * The node ID of the new leader, whose address is in `nodeEndpoints`, or -1 if the broker does
    * not know it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderId}.
    */
   leaderId: number;
@@ -644,6 +657,7 @@ export interface ShareAcknowledgeResponseLeaderIdAndEpochInit {
    * The epoch of that leader, or -1 if it is not known. A client should ignore the leader if it
    * already knows a later epoch.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeResponseLeaderIdAndEpoch.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -700,6 +714,7 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -708,6 +723,7 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
    * INVALID_REQUEST (42), and INVALID_RECORD_STATE (121) if the member does not hold a record, for
    * example because its lock expired.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareAcknowledgeResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -715,6 +731,7 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareAcknowledgeResponsePartitionData.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -722,6 +739,7 @@ export interface ShareAcknowledgeResponsePartitionDataInit {
    * Where the partition's leader is now, so that the client can switch without a Metadata request.
    * It is meaningful only if `errorCode` is NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74).
    *
+   * Type LeaderIdAndEpoch, versions 0+.
    * See {@linkcode ShareAcknowledgeResponsePartitionData.currentLeader}.
    */
   currentLeader: ShareAcknowledgeResponseLeaderIdAndEpochInit;
@@ -760,12 +778,14 @@ export interface ShareAcknowledgeResponseTopicResponseInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareAcknowledgeResponseTopicResponse.topicId}.
    */
   topicId: string;
   /**
    * One outcome for each partition, which covers all of its acknowledgement batches.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode ShareAcknowledgeResponseTopicResponse.partitions}.
    */
   partitions: readonly ShareAcknowledgeResponsePartitionDataInit[];
@@ -818,24 +838,28 @@ export interface ShareAcknowledgeResponseNodeEndpointInit {
   /**
    * The ID by which `currentLeader.leaderId` refers to this broker.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.port}.
    */
   port: number;
   /**
    * The node's `broker.rack` config, or null if it is not set.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareAcknowledgeResponseNodeEndpoint.rack}.
    */
   rack?: string | null | undefined;
@@ -926,6 +950,7 @@ export interface ShareAcknowledgeResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareAcknowledgeResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -933,6 +958,7 @@ export interface ShareAcknowledgeResponseInit {
    * An error that applies to the whole request, or 0. Errors include GROUP_AUTHORIZATION_FAILED
    * (30), SHARE_SESSION_NOT_FOUND (122) and INVALID_SHARE_SESSION_EPOCH (123).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareAcknowledgeResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -940,6 +966,7 @@ export interface ShareAcknowledgeResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareAcknowledgeResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -948,6 +975,7 @@ export interface ShareAcknowledgeResponseInit {
    * `share.record.lock.duration.ms` config, or else the broker's
    * `group.share.record.lock.duration.ms`.
    *
+   * Type int32, versions 2+, ignorable.
    * See {@linkcode ShareAcknowledgeResponse.acquisitionLockTimeoutMs}.
    */
   acquisitionLockTimeoutMs?: number | undefined;
@@ -955,6 +983,7 @@ export interface ShareAcknowledgeResponseInit {
    * The outcomes of the acknowledgements, grouped by topic ID. It is empty if the whole request
    * failed.
    *
+   * Type []ShareAcknowledgeTopicResponse, versions 0+.
    * See {@linkcode ShareAcknowledgeResponse.responses}.
    */
   responses: readonly ShareAcknowledgeResponseTopicResponseInit[];
@@ -962,6 +991,7 @@ export interface ShareAcknowledgeResponseInit {
    * The addresses of the brokers named in `currentLeader` fields, for the listener that received
    * the request. It is empty if no partition failed because of a leader change.
    *
+   * Type []NodeEndpoint, versions 0+.
    * See {@linkcode ShareAcknowledgeResponse.nodeEndpoints}.
    */
   nodeEndpoints: readonly ShareAcknowledgeResponseNodeEndpointInit[];

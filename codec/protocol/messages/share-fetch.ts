@@ -149,6 +149,7 @@ export interface ShareFetchRequestAcknowledgementBatchInit {
    * The offset at which the acknowledged range starts, inclusive. It must not be greater than
    * `lastOffset`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareFetchRequestAcknowledgementBatch.firstOffset}.
    */
   firstOffset: bigint;
@@ -156,6 +157,7 @@ export interface ShareFetchRequestAcknowledgementBatchInit {
    * The offset at which the acknowledged range ends, inclusive. It equals `firstOffset` for a
    * single record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareFetchRequestAcknowledgementBatch.lastOffset}.
    */
   lastOffset: bigint;
@@ -164,6 +166,7 @@ export interface ShareFetchRequestAcknowledgementBatchInit {
    * accept, 2 to release for redelivery, 3 to reject for good, and, from version 2, 4 to renew the
    * acquisition lock.
    *
+   * Type []int8, versions 0+.
    * See {@linkcode ShareFetchRequestAcknowledgementBatch.acknowledgeTypes}.
    */
   acknowledgeTypes: readonly number[];
@@ -210,6 +213,7 @@ export interface ShareFetchRequestFetchPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchRequestFetchPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -217,6 +221,7 @@ export interface ShareFetchRequestFetchPartitionInit {
    * The limit on record data from this partition, in bytes, in the early access protocol of Kafka
    * 4.0. In later versions, the broker divides `maxBytes` among the partitions.
    *
+   * Type int32, versions 0.
    * See {@linkcode ShareFetchRequestFetchPartition.partitionMaxBytes}.
    */
   partitionMaxBytes?: number | undefined;
@@ -224,6 +229,7 @@ export interface ShareFetchRequestFetchPartitionInit {
    * The outcomes of records that the member acquired earlier, as ranges in ascending order that do
    * not overlap. Leave it empty to only fetch. Failures are reported in `acknowledgeErrorCode`.
    *
+   * Type []AcknowledgementBatch, versions 0+.
    * See {@linkcode ShareFetchRequestFetchPartition.acknowledgementBatches}. Default: empty.
    */
   acknowledgementBatches?: readonly ShareFetchRequestAcknowledgementBatchInit[] | undefined;
@@ -263,6 +269,7 @@ export interface ShareFetchRequestFetchTopicInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareFetchRequestFetchTopic.topicId}.
    */
   topicId: string;
@@ -270,6 +277,7 @@ export interface ShareFetchRequestFetchTopicInit {
    * The partitions of this topic to add to the session or to acknowledge records in. The broker
    * must be their leader.
    *
+   * Type []FetchPartition, versions 0+.
    * See {@linkcode ShareFetchRequestFetchTopic.partitions}.
    */
   partitions: readonly ShareFetchRequestFetchPartitionInit[];
@@ -308,12 +316,14 @@ export interface ShareFetchRequestForgottenTopicInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareFetchRequestForgottenTopic.topicId}.
    */
   topicId: string;
   /**
    * The numbers of this topic's partitions that the broker should drop from the session.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareFetchRequestForgottenTopic.partitions}.
    */
   partitions: readonly number[];
@@ -458,6 +468,7 @@ export interface ShareFetchRequestInit {
    * The share group of the consumer, from its `group.id` config. Although the type allows null, the
    * broker rejects it with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+, nullable in 0+, default null, entity type groupId.
    * See {@linkcode ShareFetchRequest.groupId}.
    */
   groupId?: string | null | undefined;
@@ -465,6 +476,7 @@ export interface ShareFetchRequestInit {
    * The ID that the consumer uses in ShareGroupHeartbeat. With `groupId`, it identifies the share
    * session and the holder of acquired records. It must have 1 to 36 characters.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ShareFetchRequest.memberId}.
    */
   memberId: string | null;
@@ -473,6 +485,7 @@ export interface ShareFetchRequestInit {
    * Otherwise it is one more than in the last ShareFetch or ShareAcknowledge to this broker. A
    * request with 0 cannot have acknowledgements.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchRequest.shareSessionEpoch}.
    */
   shareSessionEpoch: number;
@@ -480,6 +493,7 @@ export interface ShareFetchRequestInit {
    * How long the broker may hold the request while fewer than `minBytes` are available, in
    * milliseconds. It comes from `fetch.max.wait.ms`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchRequest.maxWaitMs}.
    */
   maxWaitMs: number;
@@ -487,6 +501,7 @@ export interface ShareFetchRequestInit {
    * How much data must be available for the broker to respond before `maxWaitMs` has passed, in
    * bytes. It comes from `fetch.min.bytes`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchRequest.minBytes}.
    */
   minBytes: number;
@@ -494,6 +509,7 @@ export interface ShareFetchRequestInit {
    * The limit on record data across all partitions, in bytes, from `fetch.max.bytes`. The broker
    * can exceed it to return at least one batch.
    *
+   * Type int32, versions 0+, default 2147483647.
    * See {@linkcode ShareFetchRequest.maxBytes}.
    */
   maxBytes?: number | undefined;
@@ -501,6 +517,7 @@ export interface ShareFetchRequestInit {
    * How many records to acquire at most, from `max.poll.records`. Unless `shareAcquireMode` is 1,
    * the broker can exceed it to reach the end of a record batch.
    *
+   * Type int32, versions 1+.
    * See {@linkcode ShareFetchRequest.maxRecords}.
    */
   maxRecords?: number | undefined;
@@ -508,6 +525,7 @@ export interface ShareFetchRequestInit {
    * The preferred number of records in each range of `acquiredRecords`. The broker splits ranges
    * only between record batches. The Java consumer sends `max.poll.records`.
    *
+   * Type int32, versions 1+.
    * See {@linkcode ShareFetchRequest.batchSize}.
    */
   batchSize?: number | undefined;
@@ -515,6 +533,7 @@ export interface ShareFetchRequestInit {
    * The consumer's `share.acquire.mode` config (KIP-1206): 0 for `batch_optimized`, which acquires
    * whole record batches, or 1 for `record_limit`, which never acquires more than `maxRecords`.
    *
+   * Type int8, versions 2+, default 0, ignorable.
    * See {@linkcode ShareFetchRequest.shareAcquireMode}.
    */
   shareAcquireMode?: number | undefined;
@@ -522,6 +541,7 @@ export interface ShareFetchRequestInit {
    * Must be true if any acknowledgement renews a lock (KIP-1222). The broker then fetches nothing,
    * and `maxWaitMs`, `minBytes`, `maxBytes` and `maxRecords` must all be 0.
    *
+   * Type bool, versions 2+, default false.
    * See {@linkcode ShareFetchRequest.isRenewAck}.
    */
   isRenewAck?: boolean | undefined;
@@ -529,6 +549,7 @@ export interface ShareFetchRequestInit {
    * The partitions to add to the share session, and those with acknowledgements, grouped by topic.
    * The broker fetches from all partitions in the session, even if they are not repeated here.
    *
+   * Type []FetchTopic, versions 0+.
    * See {@linkcode ShareFetchRequest.topics}.
    */
   topics: readonly ShareFetchRequestFetchTopicInit[];
@@ -536,6 +557,7 @@ export interface ShareFetchRequestInit {
    * The partitions to stop fetching from in this share session, such as those that are no longer
    * assigned or have a new leader, grouped by topic.
    *
+   * Type []ForgottenTopic, versions 0+.
    * See {@linkcode ShareFetchRequest.forgottenTopicsData}. Default: empty.
    */
   forgottenTopicsData?: readonly ShareFetchRequestForgottenTopicInit[] | undefined;
@@ -881,6 +903,7 @@ export interface ShareFetchResponseLeaderIdAndEpochInit {
    * The node ID of the new leader, whose address is in `nodeEndpoints`, or -1 if the broker does
    * not know it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderId}.
    */
   leaderId: number;
@@ -888,6 +911,7 @@ export interface ShareFetchResponseLeaderIdAndEpochInit {
    * The epoch of that leader, or -1 if it is not known. A client should ignore the leader if it
    * already knows a later epoch.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchResponseLeaderIdAndEpoch.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -936,6 +960,7 @@ export interface ShareFetchResponseAcquiredRecordsInit {
    * The offset at which the acquired range starts, inclusive. It can be in the middle of a record
    * batch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareFetchResponseAcquiredRecords.firstOffset}.
    */
   firstOffset: bigint;
@@ -943,6 +968,7 @@ export interface ShareFetchResponseAcquiredRecordsInit {
    * The offset at which the acquired range ends, inclusive. A range can span several record
    * batches.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareFetchResponseAcquiredRecords.lastOffset}.
    */
   lastOffset: bigint;
@@ -950,6 +976,7 @@ export interface ShareFetchResponseAcquiredRecordsInit {
    * Which delivery attempt this is for the records in the range, starting at 1. They are not
    * delivered again after `group.share.delivery.count.limit` attempts, or the group's own limit.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareFetchResponseAcquiredRecords.deliveryCount}.
    */
   deliveryCount: number;
@@ -1042,6 +1069,7 @@ export interface ShareFetchResponsePartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -1049,6 +1077,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * The outcome of the fetch, or 0. Errors include UNKNOWN_TOPIC_OR_PARTITION (3),
    * NOT_LEADER_OR_FOLLOWER (6), TOPIC_AUTHORIZATION_FAILED (29) and UNKNOWN_TOPIC_ID (100).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareFetchResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1056,6 +1085,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareFetchResponsePartitionData.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -1064,6 +1094,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * INVALID_RECORD_STATE (121) means that the member does not hold a record, for example because
    * its lock expired.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareFetchResponsePartitionData.acknowledgeErrorCode}.
    */
   acknowledgeErrorCode: number;
@@ -1071,6 +1102,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * Details of `acknowledgeErrorCode`, for people to read. It can be null even if there is an
    * error, and its wording is not stable.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareFetchResponsePartitionData.acknowledgeErrorMessage}.
    */
   acknowledgeErrorMessage?: string | null | undefined;
@@ -1078,6 +1110,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * Where the partition's leader is now, so that the client can switch without a Metadata request.
    * It is meaningful only if `errorCode` is NOT_LEADER_OR_FOLLOWER (6) or FENCED_LEADER_EPOCH (74).
    *
+   * Type LeaderIdAndEpoch, versions 0+.
    * See {@linkcode ShareFetchResponsePartitionData.currentLeader}.
    */
   currentLeader: ShareFetchResponseLeaderIdAndEpochInit;
@@ -1085,6 +1118,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * Whole record batches, as they are stored in the log. They can contain records that this member
    * did not acquire, so process only the offsets in `acquiredRecords`.
    *
+   * Type records, versions 0+, nullable in 0.
    * See {@linkcode ShareFetchResponsePartitionData.records}.
    */
   records: Uint8Array | null;
@@ -1092,6 +1126,7 @@ export interface ShareFetchResponsePartitionDataInit {
    * The ranges of offsets that are now locked for this member, in ascending order. An offset in a
    * range can lack a record, as after compaction, and the consumer acknowledges it as a gap.
    *
+   * Type []AcquiredRecords, versions 0+.
    * See {@linkcode ShareFetchResponsePartitionData.acquiredRecords}.
    */
   acquiredRecords: readonly ShareFetchResponseAcquiredRecordsInit[];
@@ -1131,6 +1166,7 @@ export interface ShareFetchResponseShareFetchableTopicResponseInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareFetchResponseShareFetchableTopicResponse.topicId}.
    */
   topicId: string;
@@ -1138,6 +1174,7 @@ export interface ShareFetchResponseShareFetchableTopicResponseInit {
    * The fetch and acknowledgement results for this topic's partitions. The two succeed or fail
    * independently.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode ShareFetchResponseShareFetchableTopicResponse.partitions}.
    */
   partitions: readonly ShareFetchResponsePartitionDataInit[];
@@ -1190,24 +1227,28 @@ export interface ShareFetchResponseNodeEndpointInit {
   /**
    * The ID by which `currentLeader.leaderId` refers to this broker.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode ShareFetchResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareFetchResponseNodeEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchResponseNodeEndpoint.port}.
    */
   port: number;
   /**
    * The node's `broker.rack` config, or null if it is not set.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareFetchResponseNodeEndpoint.rack}.
    */
   rack?: string | null | undefined;
@@ -1301,6 +1342,7 @@ export interface ShareFetchResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareFetchResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -1309,6 +1351,7 @@ export interface ShareFetchResponseInit {
    * (30), SHARE_SESSION_NOT_FOUND (122), INVALID_SHARE_SESSION_EPOCH (123) and
    * SHARE_SESSION_LIMIT_REACHED (133).
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareFetchResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1316,6 +1359,7 @@ export interface ShareFetchResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareFetchResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -1324,6 +1368,7 @@ export interface ShareFetchResponseInit {
    * in milliseconds. It comes from the group's `share.record.lock.duration.ms` config, or else the
    * broker's `group.share.record.lock.duration.ms`.
    *
+   * Type int32, versions 1+.
    * See {@linkcode ShareFetchResponse.acquisitionLockTimeoutMs}.
    */
   acquisitionLockTimeoutMs?: number | undefined;
@@ -1331,6 +1376,7 @@ export interface ShareFetchResponseInit {
    * The results, grouped by topic ID. Partitions with no records, errors or acknowledgement results
    * can be omitted.
    *
+   * Type []ShareFetchableTopicResponse, versions 0+.
    * See {@linkcode ShareFetchResponse.responses}.
    */
   responses: readonly ShareFetchResponseShareFetchableTopicResponseInit[];
@@ -1338,6 +1384,7 @@ export interface ShareFetchResponseInit {
    * The addresses of the brokers named in `currentLeader` fields, for the listener that received
    * the request. It is empty if no partition failed because of a leader change.
    *
+   * Type []NodeEndpoint, versions 0+.
    * See {@linkcode ShareFetchResponse.nodeEndpoints}.
    */
   nodeEndpoints: readonly ShareFetchResponseNodeEndpointInit[];

@@ -132,12 +132,14 @@ export interface ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.topicId}.
    */
   topicId: string;
   /**
    * The indexes of this topic's partitions that the member may fetch from, in no particular order.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareGroupCurrentMemberAssignmentValueTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -207,6 +209,7 @@ export interface ShareGroupCurrentMemberAssignmentValueInit {
    * The epoch that the member must send in its heartbeats. It moves to the assignment epoch when
    * the member receives its target assignment.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupCurrentMemberAssignmentValue.memberEpoch}.
    */
   memberEpoch: number;
@@ -214,6 +217,7 @@ export interface ShareGroupCurrentMemberAssignmentValueInit {
    * The member's epoch before the last update. The coordinator still accepts it in a heartbeat, in
    * case the response with the new epoch was lost.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupCurrentMemberAssignmentValue.previousMemberEpoch}.
    */
   previousMemberEpoch: number;
@@ -221,6 +225,7 @@ export interface ShareGroupCurrentMemberAssignmentValueInit {
    * The member's reconciliation state, which is 0 for stable. Members of a share group never wait
    * for a revocation, so the other states of consumer groups do not occur.
    *
+   * Type int8, versions 0+.
    * See {@linkcode ShareGroupCurrentMemberAssignmentValue.state}.
    */
   state: number;
@@ -228,6 +233,7 @@ export interface ShareGroupCurrentMemberAssignmentValueInit {
    * The partitions that the member may fetch from, with one entry for each topic. Other members can
    * have the same partitions.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ShareGroupCurrentMemberAssignmentValue.assignedPartitions}.
    */
   assignedPartitions: readonly ShareGroupCurrentMemberAssignmentValueTopicPartitionsInit[];

@@ -159,12 +159,14 @@ export interface ShareGroupDescribeRequestInit {
    * The share groups to describe. A group that another broker coordinates fails with
    * NOT_COORDINATOR (16), without affecting the others.
    *
+   * Type []string, versions 0+, entity type groupId.
    * See {@linkcode ShareGroupDescribeRequest.groupIds}.
    */
   groupIds: readonly string[];
   /**
    * Set this to true to receive `authorizedOperations` for each group.
    *
+   * Type bool, versions 0+.
    * See {@linkcode ShareGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
    */
   includeAuthorizedOperations?: boolean | undefined;
@@ -305,6 +307,7 @@ export interface ShareGroupDescribeResponseTopicPartitionsInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicId}.
    */
   topicId: string;
@@ -312,12 +315,14 @@ export interface ShareGroupDescribeResponseTopicPartitionsInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode ShareGroupDescribeResponseTopicPartitions.topicName}.
    */
   topicName: string;
   /**
    * The numbers of this topic's partitions that are part of the assignment, in no particular order.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -348,6 +353,7 @@ export interface ShareGroupDescribeResponseAssignmentInit {
    * The partitions of the assignment, grouped by topic. It is empty if the member has none, and
    * omits topics that no longer exist.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseAssignment.topicPartitions}.
    */
   topicPartitions: readonly ShareGroupDescribeResponseTopicPartitionsInit[];
@@ -429,12 +435,14 @@ export interface ShareGroupDescribeResponseMemberInit {
    * The ID that the consumer generated for itself, which it sends in its heartbeats, fetches and
    * acknowledgements.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseMember.memberId}.
    */
   memberId: string;
   /**
    * The consumer's `client.rack` config, or null if it did not send one.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareGroupDescribeResponseMember.rackId}.
    */
   rackId?: string | null | undefined;
@@ -442,12 +450,14 @@ export interface ShareGroupDescribeResponseMemberInit {
    * The assignment epoch that the member has reached. It catches up with `assignmentEpoch` at the
    * member's next heartbeat.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseMember.memberEpoch}.
    */
   memberEpoch: number;
   /**
    * The client ID in the header of the member's requests, which is its `client.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseMember.clientId}.
    */
   clientId: string;
@@ -455,12 +465,14 @@ export interface ShareGroupDescribeResponseMemberInit {
    * The IP address from which the member connected to the coordinator, with a leading slash, such
    * as `/10.0.0.5`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseMember.clientHost}.
    */
   clientHost: string;
   /**
    * The topics that the member subscribes to, whether or not they exist or are assigned to it.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode ShareGroupDescribeResponseMember.subscribedTopicNames}.
    */
   subscribedTopicNames: readonly string[];
@@ -468,6 +480,7 @@ export interface ShareGroupDescribeResponseMemberInit {
    * The partitions from which the member currently fetches. The same partition can appear in the
    * assignments of several members.
    *
+   * Type Assignment, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseMember.assignment}.
    */
   assignment: ShareGroupDescribeResponseAssignmentInit;
@@ -570,6 +583,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
    * describe one of the group's topics.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorCode}.
    */
   errorCode?: number | undefined;
@@ -577,12 +591,14 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupId}.
    */
   groupId: string;
@@ -590,6 +606,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * `Empty` if the group has no members, `Stable` if it has some, or `Dead`. Share groups have no
    * rebalancing states.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupState}.
    */
   groupState: string;
@@ -597,6 +614,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * Increases whenever the group needs a new assignment, such as when its members, their
    * subscriptions or the subscribed topics change.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.groupEpoch}.
    */
   groupEpoch: number;
@@ -604,6 +622,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
    * while a new assignment is pending.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.assignmentEpoch}.
    */
   assignmentEpoch: number;
@@ -611,12 +630,14 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * The server-side assignor that distributes partitions among the members, which is `simple`
    * unless the broker is configured with another. Members cannot choose it.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.assignorName}.
    */
   assignorName: string;
   /**
    * The current members, in no particular order. It is empty if the group has none or has an error.
    *
+   * Type []Member, versions 0+.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.members}.
    */
   members: readonly ShareGroupDescribeResponseMemberInit[];
@@ -624,6 +645,7 @@ export interface ShareGroupDescribeResponseDescribedGroupInit {
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
    * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
+   * Type int32, versions 0+, default -2147483648.
    * See {@linkcode ShareGroupDescribeResponseDescribedGroup.authorizedOperations}.
    */
   authorizedOperations?: number | undefined;
@@ -679,6 +701,7 @@ export interface ShareGroupDescribeResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupDescribeResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -686,6 +709,7 @@ export interface ShareGroupDescribeResponseInit {
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
    *
+   * Type []DescribedGroup, versions 0+.
    * See {@linkcode ShareGroupDescribeResponse.groups}.
    */
   groups: readonly ShareGroupDescribeResponseDescribedGroupInit[];

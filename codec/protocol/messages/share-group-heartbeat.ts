@@ -190,6 +190,7 @@ export interface ShareGroupHeartbeatRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode ShareGroupHeartbeatRequest.groupId}.
    */
   groupId: string;
@@ -197,6 +198,7 @@ export interface ShareGroupHeartbeatRequestInit {
    * An ID that the consumer generates, normally a UUID, and keeps for the life of its process. It
    * must not be empty, and is also sent in ShareFetch and ShareAcknowledge.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupHeartbeatRequest.memberId}.
    */
   memberId: string;
@@ -204,6 +206,7 @@ export interface ShareGroupHeartbeatRequestInit {
    * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0) or
    * `LEAVE_GROUP` (-1). Share groups have no static members, so -2 is invalid.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupHeartbeatRequest.memberEpoch}.
    */
   memberEpoch: number;
@@ -211,6 +214,7 @@ export interface ShareGroupHeartbeatRequestInit {
    * The consumer's `client.rack` config, which is made available to the assignor. Null means that
    * there is none or keeps the last value. An empty string is rejected.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareGroupHeartbeatRequest.rackId}.
    */
   rackId?: string | null | undefined;
@@ -218,6 +222,7 @@ export interface ShareGroupHeartbeatRequestInit {
    * The complete list of topics that the member subscribes to, or null to keep the last list. When
    * joining, it must have at least one topic.
    *
+   * Type []string, versions 0+, nullable in 0+, default null, entity type topicName.
    * See {@linkcode ShareGroupHeartbeatRequest.subscribedTopicNames}.
    */
   subscribedTopicNames?: readonly string[] | null | undefined;
@@ -363,12 +368,14 @@ export interface ShareGroupHeartbeatResponseTopicPartitionsInit {
    * The UUID of an assigned topic. The response has no topic names, so the consumer resolves the ID
    * with Metadata.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.topicId}.
    */
   topicId: string;
   /**
    * The numbers of this topic's partitions from which the member may fetch, in no particular order.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponseTopicPartitions.partitions}.
    */
   partitions: readonly number[];
@@ -399,6 +406,7 @@ export interface ShareGroupHeartbeatResponseAssignmentInit {
    * The complete assignment, not a difference, grouped by topic ID. A partition is assigned only
    * after its share state has been initialized, so the first assignment can be empty.
    *
+   * Type []TopicPartitions, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponseAssignment.topicPartitions}.
    */
   topicPartitions: readonly ShareGroupHeartbeatResponseTopicPartitionsInit[];
@@ -499,6 +507,7 @@ export interface ShareGroupHeartbeatResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -507,6 +516,7 @@ export interface ShareGroupHeartbeatResponseInit {
    * GROUP_AUTHORIZATION_FAILED (30), GROUP_MAX_SIZE_REACHED (81), and GROUP_ID_NOT_FOUND (69) if
    * the ID belongs to another type of group.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -514,12 +524,14 @@ export interface ShareGroupHeartbeatResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareGroupHeartbeatResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The ID that the member sent, repeated by the coordinator. It is null after an error.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareGroupHeartbeatResponse.memberId}.
    */
   memberId?: string | null | undefined;
@@ -527,6 +539,7 @@ export interface ShareGroupHeartbeatResponseInit {
    * The epoch that the member must send in its next heartbeat. It increases as the member moves to
    * newer assignments. It is -1 after the member leaves.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponse.memberEpoch}.
    */
   memberEpoch: number;
@@ -534,6 +547,7 @@ export interface ShareGroupHeartbeatResponseInit {
    * How long to wait before the next heartbeat, in milliseconds. It comes from the group's
    * `share.heartbeat.interval.ms` config, or else the broker's `group.share.heartbeat.interval.ms`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupHeartbeatResponse.heartbeatIntervalMs}.
    */
   heartbeatIntervalMs: number;
@@ -541,6 +555,7 @@ export interface ShareGroupHeartbeatResponseInit {
    * The partitions from which the member should fetch with ShareFetch, or null if they are
    * unchanged. Other members can be assigned the same partitions.
    *
+   * Type Assignment, versions 0+, nullable in 0+, default null.
    * See {@linkcode ShareGroupHeartbeatResponse.assignment}.
    */
   assignment?: ShareGroupHeartbeatResponseAssignmentInit | null | undefined;

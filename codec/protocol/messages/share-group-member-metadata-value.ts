@@ -157,6 +157,7 @@ export interface ShareGroupMemberMetadataValueInit {
   /**
    * The share consumer's `client.rack` config, or null if it is not set.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode ShareGroupMemberMetadataValue.rackId}.
    */
   rackId: string | null;
@@ -164,12 +165,14 @@ export interface ShareGroupMemberMetadataValueInit {
    * The `client.id` from the header of the member's request. It is reported when the group is
    * described, and need not be unique.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupMemberMetadataValue.clientId}.
    */
   clientId: string;
   /**
    * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupMemberMetadataValue.clientHost}.
    */
   clientHost: string;
@@ -177,6 +180,7 @@ export interface ShareGroupMemberMetadataValueInit {
    * The topics that the member subscribes to, sorted. They need not exist. Share groups do not
    * support patterns.
    *
+   * Type []string, versions 0+.
    * See {@linkcode ShareGroupMemberMetadataValue.subscribedTopicNames}.
    */
   subscribedTopicNames: readonly string[];

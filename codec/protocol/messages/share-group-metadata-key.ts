@@ -111,6 +111,7 @@ export interface ShareGroupMetadataKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ShareGroupMetadataKey.groupId}.
    */
   groupId: string;

@@ -126,6 +126,7 @@ export interface ShareGroupMetadataValueInit {
    * The group epoch, which increases when members join or leave, or when subscriptions or the
    * subscribed topics change. Each increase calls for a new target assignment.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupMetadataValue.epoch}.
    */
   epoch: number;
@@ -133,6 +134,7 @@ export interface ShareGroupMetadataValueInit {
    * A hash of the IDs, names, partition counts and replica racks of the subscribed topics
    * (KIP-1101). When it changes, the coordinator increases the group epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareGroupMetadataValue.metadataHash}.
    */
   metadataHash: bigint;

@@ -140,6 +140,7 @@ export interface ShareGroupPartitionMetadataValueTopicPartitionsInfoInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicId}.
    */
   topicId: string;
@@ -147,12 +148,14 @@ export interface ShareGroupPartitionMetadataValueTopicPartitionsInfoInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.topicName}.
    */
   topicName: string;
   /**
    * The indexes of this topic's partitions for which the group has state.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValueTopicPartitionsInfo.partitions}.
    */
   partitions: readonly number[];
@@ -192,6 +195,7 @@ export interface ShareGroupPartitionMetadataValueTopicInfoInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicId}.
    */
   topicId: string;
@@ -199,6 +203,7 @@ export interface ShareGroupPartitionMetadataValueTopicInfoInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValueTopicInfo.topicName}.
    */
   topicName: string;
@@ -249,12 +254,14 @@ export interface ShareGroupPartitionMetadataValueInit {
    * The partitions whose state the share coordinator has created for this group, with one entry for
    * each topic.
    *
+   * Type []TopicPartitionsInfo, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValue.initializedTopics}.
    */
   initializedTopics: readonly ShareGroupPartitionMetadataValueTopicPartitionsInfoInit[];
   /**
    * The topics whose state for this group the share coordinator has yet to delete.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode ShareGroupPartitionMetadataValue.deletingTopics}.
    */
   deletingTopics: readonly ShareGroupPartitionMetadataValueTopicInfoInit[];

@@ -142,6 +142,7 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicId}.
    */
   topicId: string;
@@ -149,6 +150,7 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
    * The name of the topic, or `<UNKNOWN>` if the coordinator could not find `topicId` in the
    * cluster's metadata.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.topicName}.
    */
   topicName: string;
@@ -156,6 +158,7 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit {
    * The indexes of this topic's partitions that are at this stage. A topic can be in both lists,
    * for example after partitions were added to it.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicPartitionsInfo.partitions}.
    */
   partitions: readonly number[];
@@ -195,6 +198,7 @@ export interface ShareGroupStatePartitionMetadataValueTopicInfoInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicId}.
    */
   topicId: string;
@@ -202,6 +206,7 @@ export interface ShareGroupStatePartitionMetadataValueTopicInfoInit {
    * The name of the topic whose share state is being deleted, or `<UNKNOWN>` if the topic was no
    * longer in the cluster's metadata when the record was written.
    *
+   * Type string, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValueTopicInfo.topicName}.
    */
   topicName: string;
@@ -264,6 +269,7 @@ export interface ShareGroupStatePartitionMetadataValueInit {
    * The partitions for which InitializeShareGroupState has not yet succeeded, by topic. They move
    * to `initializedTopics` when it does.
    *
+   * Type []TopicPartitionsInfo, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValue.initializingTopics}.
    */
   initializingTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit[];
@@ -271,6 +277,7 @@ export interface ShareGroupStatePartitionMetadataValueInit {
    * The partitions whose state the share coordinator has created, by topic. Only these are assigned
    * to members.
    *
+   * Type []TopicPartitionsInfo, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValue.initializedTopics}.
    */
   initializedTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoInit[];
@@ -278,6 +285,7 @@ export interface ShareGroupStatePartitionMetadataValueInit {
    * The topics for which DeleteShareGroupState is pending, because the group or its offsets are
    * being deleted.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode ShareGroupStatePartitionMetadataValue.deletingTopics}.
    */
   deletingTopics: readonly ShareGroupStatePartitionMetadataValueTopicInfoInit[];

@@ -130,6 +130,7 @@ export interface ShareGroupTargetAssignmentMemberKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ShareGroupTargetAssignmentMemberKey.groupId}.
    */
   groupId: string;
@@ -137,6 +138,7 @@ export interface ShareGroupTargetAssignmentMemberKeyInit {
    * Identifies the member within the group. The share consumer generates it, and keeps it for its
    * lifetime.
    *
+   * Type string, versions 0.
    * See {@linkcode ShareGroupTargetAssignmentMemberKey.memberId}.
    */
   memberId: string;

@@ -130,6 +130,7 @@ export interface ShareGroupTargetAssignmentMemberValueTopicPartitionInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode ShareGroupTargetAssignmentMemberValueTopicPartition.topicId}.
    */
   topicId: string;
@@ -137,6 +138,7 @@ export interface ShareGroupTargetAssignmentMemberValueTopicPartitionInit {
    * The indexes of the partitions that the member should fetch from. Several members of a share
    * group can have the same partition.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode ShareGroupTargetAssignmentMemberValueTopicPartition.partitions}.
    */
   partitions: readonly number[];
@@ -181,6 +183,7 @@ export interface ShareGroupTargetAssignmentMemberValueInit {
    * The member's whole target, with one entry for each topic. It is empty if the assignor chose no
    * partitions for the member.
    *
+   * Type []TopicPartition, versions 0+.
    * See {@linkcode ShareGroupTargetAssignmentMemberValue.topicPartitions}.
    */
   topicPartitions: readonly ShareGroupTargetAssignmentMemberValueTopicPartitionInit[];

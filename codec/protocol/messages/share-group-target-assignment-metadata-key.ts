@@ -121,6 +121,7 @@ export interface ShareGroupTargetAssignmentMetadataKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ShareGroupTargetAssignmentMetadataKey.groupId}.
    */
   groupId: string;

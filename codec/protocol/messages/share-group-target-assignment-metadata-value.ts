@@ -142,6 +142,7 @@ export interface ShareGroupTargetAssignmentMetadataValueInit {
    * The group epoch for which the target assignment was computed. While the group epoch is higher,
    * a new assignment is due. Members reach this epoch as they reconcile.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareGroupTargetAssignmentMetadataValue.assignmentEpoch}.
    */
   assignmentEpoch: number;
@@ -150,6 +151,7 @@ export interface ShareGroupTargetAssignmentMetadataValueInit {
    * known. The next one is not computed until `group.share.assignment.interval.ms` has passed
    * (KIP-1263).
    *
+   * Type int64, versions 0+, tag 0 in 0+, default 0, ignorable.
    * See {@linkcode ShareGroupTargetAssignmentMetadataValue.assignmentTimestamp}.
    */
   assignmentTimestamp?: bigint | undefined;

@@ -137,12 +137,14 @@ export interface ShareSnapshotValueStateBatchInit {
    * The offset at which this range starts, inclusive. All records in the range have the same state
    * and delivery count.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareSnapshotValueStateBatch.firstOffset}.
    */
   firstOffset: bigint;
   /**
    * The offset at which this range ends, inclusive. It equals `firstOffset` for a single record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareSnapshotValueStateBatch.lastOffset}.
    */
   lastOffset: bigint;
@@ -150,6 +152,7 @@ export interface ShareSnapshotValueStateBatchInit {
    * 0 if the records are available for delivery, 2 if they were acknowledged, or 4 if they are
    * archived and will not be delivered again. 3 means that they are being archived (KIP-1191).
    *
+   * Type int8, versions 0+.
    * See {@linkcode ShareSnapshotValueStateBatch.deliveryState}.
    */
   deliveryState: number;
@@ -157,6 +160,7 @@ export interface ShareSnapshotValueStateBatchInit {
    * How many times delivery of these records has been attempted. At
    * `group.share.delivery.count.limit`, they are archived instead of being delivered again.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareSnapshotValueStateBatch.deliveryCount}.
    */
   deliveryCount: number;
@@ -265,6 +269,7 @@ export interface ShareSnapshotValueInit {
    * Starts at 0 and increases with each snapshot of this share-partition. The ShareUpdateValue
    * records that follow have the same number.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareSnapshotValue.snapshotEpoch}.
    */
   snapshotEpoch: number;
@@ -272,6 +277,7 @@ export interface ShareSnapshotValueInit {
    * Set by the group coordinator when it initializes or resets the share-partition. A write with a
    * lower epoch fails with FENCED_STATE_EPOCH (124).
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareSnapshotValue.stateEpoch}.
    */
   stateEpoch: number;
@@ -279,6 +285,7 @@ export interface ShareSnapshotValueInit {
    * The latest known epoch of the partition's leader, which manages delivery. Reads and writes with
    * a lower epoch fail with FENCED_LEADER_EPOCH (74).
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareSnapshotValue.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -286,6 +293,7 @@ export interface ShareSnapshotValueInit {
    * The share-partition start offset: no record before it will be delivered again. It is -1 until
    * the leader has chosen one according to `share.auto.offset.reset`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareSnapshotValue.startOffset}.
    */
   startOffset: bigint;
@@ -293,6 +301,7 @@ export interface ShareSnapshotValueInit {
    * How many records from the start offset onward are already acknowledged or archived, or -1 if it
    * is not known. It is subtracted when the lag is computed (KIP-1226).
    *
+   * Type int32, versions 0+, tag 0 in 0+, default -1.
    * See {@linkcode ShareSnapshotValue.deliveryCompleteCount}.
    */
   deliveryCompleteCount?: number | undefined;
@@ -300,6 +309,7 @@ export interface ShareSnapshotValueInit {
    * When this snapshot was first written, in milliseconds since the Unix epoch. It is kept when the
    * snapshot is written again because the partition is idle.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareSnapshotValue.createTimestamp}.
    */
   createTimestamp: bigint;
@@ -308,6 +318,7 @@ export interface ShareSnapshotValueInit {
    * `share.coordinator.cold.partition.snapshot.interval.ms` without a snapshot, the coordinator can
    * write another.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareSnapshotValue.writeTimestamp}.
    */
   writeTimestamp: bigint;
@@ -315,6 +326,7 @@ export interface ShareSnapshotValueInit {
    * The state of the records from `startOffset` onward, as ranges of offsets that do not overlap.
    * Offsets that no range covers are available for delivery.
    *
+   * Type []StateBatch, versions 0+.
    * See {@linkcode ShareSnapshotValue.stateBatches}.
    */
   stateBatches: readonly ShareSnapshotValueStateBatchInit[];

@@ -121,6 +121,7 @@ export interface ShareUpdateKeyInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0.
    * See {@linkcode ShareUpdateKey.groupId}.
    */
   groupId: string;
@@ -128,12 +129,14 @@ export interface ShareUpdateKeyInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0.
    * See {@linkcode ShareUpdateKey.topicId}.
    */
   topicId: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0.
    * See {@linkcode ShareUpdateKey.partition}.
    */
   partition: number;

@@ -137,12 +137,14 @@ export interface ShareUpdateValueStateBatchInit {
    * The offset at which this range starts, inclusive. All records in the range have the same state
    * and delivery count.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareUpdateValueStateBatch.firstOffset}.
    */
   firstOffset: bigint;
   /**
    * The offset at which this range ends, inclusive. It equals `firstOffset` for a single record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareUpdateValueStateBatch.lastOffset}.
    */
   lastOffset: bigint;
@@ -150,6 +152,7 @@ export interface ShareUpdateValueStateBatchInit {
    * 0 if the records are available for delivery, 2 if they were acknowledged, or 4 if they are
    * archived and will not be delivered again. 3 means that they are being archived (KIP-1191).
    *
+   * Type int8, versions 0+.
    * See {@linkcode ShareUpdateValueStateBatch.deliveryState}.
    */
   deliveryState: number;
@@ -157,6 +160,7 @@ export interface ShareUpdateValueStateBatchInit {
    * How many times delivery of these records has been attempted. At
    * `group.share.delivery.count.limit`, they are archived instead of being delivered again.
    *
+   * Type int16, versions 0+.
    * See {@linkcode ShareUpdateValueStateBatch.deliveryCount}.
    */
   deliveryCount: number;
@@ -235,6 +239,7 @@ export interface ShareUpdateValueInit {
   /**
    * The `snapshotEpoch` of the ShareSnapshotValue that this update follows.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareUpdateValue.snapshotEpoch}.
    */
   snapshotEpoch: number;
@@ -242,6 +247,7 @@ export interface ShareUpdateValueInit {
    * The latest known epoch of the partition's leader, by which the coordinator fences earlier
    * leaders. -1 keeps the previous value.
    *
+   * Type int32, versions 0+.
    * See {@linkcode ShareUpdateValue.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -249,6 +255,7 @@ export interface ShareUpdateValueInit {
    * The new share-partition start offset, or -1 to keep the previous one. The state of all earlier
    * offsets is discarded.
    *
+   * Type int64, versions 0+.
    * See {@linkcode ShareUpdateValue.startOffset}.
    */
   startOffset: bigint;
@@ -256,6 +263,7 @@ export interface ShareUpdateValueInit {
    * How many records from the start offset onward are already acknowledged or archived, or -1 if it
    * is not known. It is subtracted when the lag is computed (KIP-1226).
    *
+   * Type int32, versions 0+, tag 0 in 0+, default -1.
    * See {@linkcode ShareUpdateValue.deliveryCompleteCount}.
    */
   deliveryCompleteCount?: number | undefined;
@@ -263,6 +271,7 @@ export interface ShareUpdateValueInit {
    * The ranges of offsets that this update reports. They are merged into the existing state, and
    * other offsets keep theirs.
    *
+   * Type []StateBatch, versions 0+.
    * See {@linkcode ShareUpdateValue.stateBatches}.
    */
   stateBatches: readonly ShareUpdateValueStateBatchInit[];

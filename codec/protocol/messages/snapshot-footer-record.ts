@@ -108,6 +108,7 @@ export interface SnapshotFooterRecordInit {
   /**
    * The version of this record's schema. Only 0 exists, and it has no other fields.
    *
+   * Type int16, versions 0+.
    * See {@linkcode SnapshotFooterRecord.version}.
    */
   version: number;

@@ -121,6 +121,7 @@ export interface SnapshotHeaderRecordInit {
    * The version of this record's schema. It comes first, so that a reader can determine how to
    * decode the remaining fields.
    *
+   * Type int16, versions 0+.
    * See {@linkcode SnapshotHeaderRecord.version}.
    */
   version: number;
@@ -128,6 +129,7 @@ export interface SnapshotHeaderRecordInit {
    * When the last log record that the snapshot covers was appended, in milliseconds since the Unix
    * epoch. The snapshot's end offset and epoch are in its file name.
    *
+   * Type int64, versions 0+.
    * See {@linkcode SnapshotHeaderRecord.lastContainedLogTimestamp}.
    */
   lastContainedLogTimestamp: bigint;

@@ -127,12 +127,14 @@ export interface StopReplicaRequestPartitionV0Init {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0, entity type topicName.
    * See {@linkcode StopReplicaRequestPartitionV0.topicName}.
    */
   topicName: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0.
    * See {@linkcode StopReplicaRequestPartitionV0.partitionIndex}.
    */
   partitionIndex: number;
@@ -169,12 +171,14 @@ export interface StopReplicaRequestTopicV1Init {
   /**
    * The topic whose replicas on the receiving broker are stopped.
    *
+   * Type string, versions 1-2, entity type topicName.
    * See {@linkcode StopReplicaRequestTopicV1.name}.
    */
   name: string;
   /**
    * The numbers of the partitions to stop. `deletePartitions` applies to all of them.
    *
+   * Type []int32, versions 1-2.
    * See {@linkcode StopReplicaRequestTopicV1.partitionIndexes}.
    */
   partitionIndexes: readonly number[];
@@ -222,6 +226,7 @@ export interface StopReplicaRequestPartitionStateInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 3+.
    * See {@linkcode StopReplicaRequestPartitionState.partitionIndex}.
    */
   partitionIndex: number;
@@ -230,6 +235,7 @@ export interface StopReplicaRequestPartitionStateInit {
    * FENCED_LEADER_EPOCH (74). The check is skipped for -1 (unknown) and -2 (the topic is being
    * deleted).
    *
+   * Type int32, versions 3+, default -1.
    * See {@linkcode StopReplicaRequestPartitionState.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -237,6 +243,7 @@ export interface StopReplicaRequestPartitionStateInit {
    * True to delete the replica's log too, as after a topic deletion or a reassignment. False stops
    * the replica and keeps its data.
    *
+   * Type bool, versions 3+.
    * See {@linkcode StopReplicaRequestPartitionState.deletePartition}.
    */
   deletePartition: boolean;
@@ -275,12 +282,14 @@ export interface StopReplicaRequestTopicStateInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 3+, entity type topicName.
    * See {@linkcode StopReplicaRequestTopicState.topicName}.
    */
   topicName: string;
   /**
    * One entry for each partition of this topic whose replica the broker must stop.
    *
+   * Type []StopReplicaPartitionState, versions 3+.
    * See {@linkcode StopReplicaRequestTopicState.partitionStates}.
    */
   partitionStates: readonly StopReplicaRequestPartitionStateInit[];
@@ -386,6 +395,7 @@ export interface StopReplicaRequestInit {
    * The node ID of the active controller that sent the request, which the broker records in its
    * state change log.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode StopReplicaRequest.controllerId}.
    */
   controllerId: number;
@@ -393,6 +403,7 @@ export interface StopReplicaRequestInit {
    * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
    * (KIP-866).
    *
+   * Type bool, versions 4+, default false.
    * See {@linkcode StopReplicaRequest.isKRaftController}.
    */
   isKRaftController?: boolean | undefined;
@@ -400,6 +411,7 @@ export interface StopReplicaRequestInit {
    * Increases with each controller election. The broker rejects an epoch older than the latest that
    * it has seen with STALE_CONTROLLER_EPOCH (11).
    *
+   * Type int32, versions 0+.
    * See {@linkcode StopReplicaRequest.controllerEpoch}.
    */
   controllerEpoch: number;
@@ -408,6 +420,7 @@ export interface StopReplicaRequestInit {
    * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
    * KIP-380.
    *
+   * Type int64, versions 1+, default -1, ignorable.
    * See {@linkcode StopReplicaRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -415,6 +428,7 @@ export interface StopReplicaRequestInit {
    * True to delete the logs of all listed replicas, or false only to stop them. From version 3,
    * each partition has its own `deletePartition`.
    *
+   * Type bool, versions 0-2.
    * See {@linkcode StopReplicaRequest.deletePartitions}.
    */
   deletePartitions?: boolean | undefined;
@@ -422,12 +436,14 @@ export interface StopReplicaRequestInit {
    * The replicas to stop, as a flat list that repeats the topic name. From version 1, they are
    * grouped by topic.
    *
+   * Type []StopReplicaPartitionV0, versions 0.
    * See {@linkcode StopReplicaRequest.ungroupedPartitions}.
    */
   ungroupedPartitions?: readonly StopReplicaRequestPartitionV0Init[] | undefined;
   /**
    * The replicas to stop, grouped by topic. From version 3, `topicStates` replaces it.
    *
+   * Type []StopReplicaTopicV1, versions 1-2.
    * See {@linkcode StopReplicaRequest.topics}.
    */
   topics?: readonly StopReplicaRequestTopicV1Init[] | undefined;
@@ -435,6 +451,7 @@ export interface StopReplicaRequestInit {
    * The replicas to stop, grouped by topic, each with its own leader epoch and deletion flag
    * (KIP-570).
    *
+   * Type []StopReplicaTopicState, versions 3+.
    * See {@linkcode StopReplicaRequest.topicStates}.
    */
   topicStates?: readonly StopReplicaRequestTopicStateInit[] | undefined;
@@ -778,12 +795,14 @@ export interface StopReplicaResponsePartitionErrorInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode StopReplicaResponsePartitionError.topicName}.
    */
   topicName: string;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StopReplicaResponsePartitionError.partitionIndex}.
    */
   partitionIndex: number;
@@ -791,6 +810,7 @@ export interface StopReplicaResponsePartitionErrorInit {
    * 0 if the replica was stopped or did not exist. Errors include KAFKA_STORAGE_ERROR (56) for an
    * offline log directory, and FENCED_LEADER_EPOCH (74).
    *
+   * Type int16, versions 0+.
    * See {@linkcode StopReplicaResponsePartitionError.errorCode}.
    */
   errorCode?: number | undefined;
@@ -840,6 +860,7 @@ export interface StopReplicaResponseInit {
    * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
    * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
    *
+   * Type int16, versions 0+.
    * See {@linkcode StopReplicaResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -847,6 +868,7 @@ export interface StopReplicaResponseInit {
    * The outcome for each partition, including those that succeeded. It is empty if the request had
    * a stale controller or broker epoch.
    *
+   * Type []StopReplicaPartitionError, versions 0+.
    * See {@linkcode StopReplicaResponse.partitionErrors}.
    */
   partitionErrors: readonly StopReplicaResponsePartitionErrorInit[];

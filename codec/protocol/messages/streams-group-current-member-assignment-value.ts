@@ -155,6 +155,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsInit {
   /**
    * The subtopology that these tasks run, as named in the group's StreamsGroupTopologyValue.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.subtopologyId}.
    */
   subtopologyId: string;
@@ -162,6 +163,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsInit {
    * One partition index for each task, in ascending order. A task is identified by its subtopology
    * and the index of the input partitions that it processes.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.partitions}.
    */
   partitions: readonly number[];
@@ -170,6 +172,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsInit {
    * with a stale epoch is accepted if that epoch is at least this one. It is set only for active
    * tasks.
    *
+   * Type []int32, versions 0+, nullable in 0+, tag 0 in 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValueTaskIds.assignmentEpochs}.
    */
   assignmentEpochs?: readonly number[] | null | undefined;
@@ -282,6 +285,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * The epoch that the member must send in its heartbeats. It moves to the assignment epoch once
    * the member has revoked the tasks that are not in its target.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.memberEpoch}.
    */
   memberEpoch: number;
@@ -289,6 +293,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * The member's epoch before the last update. In case a response was lost, the coordinator still
    * accepts it in a heartbeat that reports only assigned tasks.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.previousMemberEpoch}.
    */
   previousMemberEpoch: number;
@@ -296,6 +301,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * 1 if the member is stable, 2 if it must still revoke tasks, and 3 if it is waiting for other
    * members to release tasks. These numbers differ from those of consumer groups.
    *
+   * Type int8, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.state}.
    */
   state: number;
@@ -303,6 +309,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * The tasks whose input the member may process now, by subtopology. A task is active on at most
    * one member.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.activeTasks}.
    */
   activeTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
@@ -310,6 +317,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * The tasks for which the member now keeps a copy of the state from the changelog topics, without
    * processing input.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.standbyTasks}.
    */
   standbyTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
@@ -317,6 +325,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * The tasks whose state the member is now restoring, so that it can take them over once it has
    * caught up.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasks}.
    */
   warmupTasks: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
@@ -324,18 +333,21 @@ export interface StreamsGroupCurrentMemberAssignmentValueInit {
    * The active tasks that the member must close. No other member can run them until a heartbeat no
    * longer reports them, or the member is removed.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.activeTasksPendingRevocation}.
    */
   activeTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
   /**
    * The standby tasks that were taken from the member, and that it has not yet reported as closed.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.standbyTasksPendingRevocation}.
    */
   standbyTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];
   /**
    * The warm-up tasks that were taken from the member, and that it has not yet reported as closed.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupCurrentMemberAssignmentValue.warmupTasksPendingRevocation}.
    */
   warmupTasksPendingRevocation: readonly StreamsGroupCurrentMemberAssignmentValueTaskIdsInit[];

@@ -178,12 +178,14 @@ export interface StreamsGroupDescribeRequestInit {
    * The streams groups to describe, each named by its `application.id`. A group that another broker
    * coordinates fails with NOT_COORDINATOR (16), without affecting the others.
    *
+   * Type []string, versions 0+, entity type groupId.
    * See {@linkcode StreamsGroupDescribeRequest.groupIds}.
    */
   groupIds: readonly string[];
   /**
    * Set this to true to receive `authorizedOperations` for each group.
    *
+   * Type bool, versions 0+.
    * See {@linkcode StreamsGroupDescribeRequest.includeAuthorizedOperations}. Default: false.
    */
   includeAuthorizedOperations?: boolean | undefined;
@@ -191,6 +193,7 @@ export interface StreamsGroupDescribeRequestInit {
    * Set this to true to receive each group's full processing graph in `topologyDescription`, if the
    * broker's topology description plugin has stored it (KIP-1331).
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode StreamsGroupDescribeRequest.includeTopologyDescription}.
    */
   includeTopologyDescription?: boolean | undefined;
@@ -337,12 +340,14 @@ export interface StreamsGroupDescribeResponseKeyValueInit {
    * The name of a topic config, such as `cleanup.policy`, or of a client tag, without the
    * `client.tag.` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseKeyValue.key}.
    */
   key: string;
   /**
    * The setting of that topic config or client tag, as text, such as `compact` or `eu-west-1a`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseKeyValue.value}.
    */
   value: string;
@@ -400,6 +405,7 @@ export interface StreamsGroupDescribeResponseTopicInfoInit {
    * The full name of the internal topic, which normally starts with the `application.id` and ends
    * with `-changelog` or `-repartition`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupDescribeResponseTopicInfo.name}.
    */
   name: string;
@@ -407,6 +413,7 @@ export interface StreamsGroupDescribeResponseTopicInfoInit {
    * The partition count that the internal topic needs. It is 0 if the application did not specify
    * one and the coordinator has not derived it yet.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTopicInfo.partitions}.
    */
   partitions: number;
@@ -414,6 +421,7 @@ export interface StreamsGroupDescribeResponseTopicInfoInit {
    * The number of replicas with which the broker creates the topic if it is missing. With 0 or -1,
    * `default.replication.factor` applies.
    *
+   * Type int16, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTopicInfo.replicationFactor}.
    */
   replicationFactor: number;
@@ -421,6 +429,7 @@ export interface StreamsGroupDescribeResponseTopicInfoInit {
    * The topic configs, such as `cleanup.policy`, with which the broker creates the topic if it is
    * missing. They are not applied to a topic that exists.
    *
+   * Type []KeyValue, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTopicInfo.topicConfigs}.
    */
   topicConfigs: readonly StreamsGroupDescribeResponseKeyValueInit[];
@@ -486,12 +495,14 @@ export interface StreamsGroupDescribeResponseSubtopologyInit {
    * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
    * as `0`, which is also the first part of a task ID.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseSubtopology.subtopologyId}.
    */
   subtopologyId: string;
   /**
    * The names of the input topics that the subtopology reads, apart from repartition topics.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupDescribeResponseSubtopology.sourceTopics}.
    */
   sourceTopics: readonly string[];
@@ -499,6 +510,7 @@ export interface StreamsGroupDescribeResponseSubtopologyInit {
    * The repartition topics that this subtopology writes to, each of which another subtopology
    * reads. Ordinary output topics are not included.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSinkTopics}.
    */
   repartitionSinkTopics: readonly string[];
@@ -506,6 +518,7 @@ export interface StreamsGroupDescribeResponseSubtopologyInit {
    * The topics that back the subtopology's state stores, with one partition per task. It is empty
    * for a stateless subtopology.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseSubtopology.stateChangelogTopics}.
    */
   stateChangelogTopics: readonly StreamsGroupDescribeResponseTopicInfoInit[];
@@ -513,6 +526,7 @@ export interface StreamsGroupDescribeResponseSubtopologyInit {
    * The repartition topics that this subtopology reads, with the settings that the broker uses to
    * create them if they are missing.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseSubtopology.repartitionSourceTopics}.
    */
   repartitionSourceTopics: readonly StreamsGroupDescribeResponseTopicInfoInit[];
@@ -552,6 +566,7 @@ export interface StreamsGroupDescribeResponseTopologyInit {
    * The version of the group's topology. A member whose `topologyEpoch` is lower runs an outdated
    * one.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTopology.epoch}.
    */
   epoch: number;
@@ -559,6 +574,7 @@ export interface StreamsGroupDescribeResponseTopologyInit {
    * The parts of the topology that are connected to each other only through topics. It can be null
    * if the coordinator has not resolved the topology against the existing topics.
    *
+   * Type []Subtopology, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupDescribeResponseTopology.subtopologies}.
    */
   subtopologies?: readonly StreamsGroupDescribeResponseSubtopologyInit[] | null | undefined;
@@ -598,6 +614,7 @@ export interface StreamsGroupDescribeResponseEndpointInit {
    * The host part of the instance's `application.server` config. Kafka passes it on and never
    * connects to it.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseEndpoint.host}.
    */
   host: string;
@@ -605,6 +622,7 @@ export interface StreamsGroupDescribeResponseEndpointInit {
    * The port part of the instance's `application.server` config, on which the application serves
    * interactive queries.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseEndpoint.port}.
    */
   port: number;
@@ -653,6 +671,7 @@ export interface StreamsGroupDescribeResponseTaskOffsetInit {
    * The `subtopologyId` of the subtopology that the task runs. With `partition`, it identifies the
    * task.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTaskOffset.subtopologyId}.
    */
   subtopologyId: string;
@@ -660,6 +679,7 @@ export interface StreamsGroupDescribeResponseTaskOffsetInit {
    * The number of the input partition that the task processes, which is the second part of its task
    * ID.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTaskOffset.partition}.
    */
   partition: number;
@@ -667,6 +687,7 @@ export interface StreamsGroupDescribeResponseTaskOffsetInit {
    * A sum over all changelog partitions of the task: of the positions of its local state in
    * `taskOffsets`, and of the end offsets in `taskEndOffsets`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTaskOffset.offset}.
    */
   offset: bigint;
@@ -704,6 +725,7 @@ export interface StreamsGroupDescribeResponseTaskIdsInit {
   /**
    * The `subtopologyId` of the subtopology that these tasks run.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTaskIds.subtopologyId}.
    */
   subtopologyId: string;
@@ -711,6 +733,7 @@ export interface StreamsGroupDescribeResponseTaskIdsInit {
    * One partition number for each task. A task processes that partition of each input topic of the
    * subtopology, so subtopology `0` and partition 3 make task `0_3`.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseTaskIds.partitions}.
    */
   partitions: readonly number[];
@@ -758,6 +781,7 @@ export interface StreamsGroupDescribeResponseAssignmentInit {
    * The tasks whose input the member processes, grouped by subtopology. A task is active on at most
    * one member at a time.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseAssignment.activeTasks}.
    */
   activeTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
@@ -765,12 +789,14 @@ export interface StreamsGroupDescribeResponseAssignmentInit {
    * The tasks for which the member keeps a copy of the state, for failover. The group's
    * `streams.num.standby.replicas` config sets the number of copies.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseAssignment.standbyTasks}.
    */
   standbyTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
   /**
    * The tasks whose state the member restores, so that they can move to it once it has caught up.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseAssignment.warmupTasks}.
    */
   warmupTasks: readonly StreamsGroupDescribeResponseTaskIdsInit[];
@@ -926,6 +952,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The ID that the stream thread generated for itself, which it sends in its heartbeats and offset
    * commits.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.memberId}.
    */
   memberId: string;
@@ -933,6 +960,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The assignment epoch that the member has reached. It stays behind `assignmentEpoch` until the
    * member has revoked the tasks that it lost.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.memberEpoch}.
    */
   memberEpoch: number;
@@ -940,12 +968,14 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * Identifies a static member across restarts, based on `group.instance.id`. It is null for a
    * dynamic member.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupDescribeResponseMember.instanceId}.
    */
   instanceId?: string | null | undefined;
   /**
    * The rack that the member reported in its heartbeats, or null if it reported none.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupDescribeResponseMember.rackId}.
    */
   rackId?: string | null | undefined;
@@ -953,6 +983,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The client ID in the header of the member's heartbeats, which Kafka Streams derives from the
    * name of the stream thread.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.clientId}.
    */
   clientId: string;
@@ -960,6 +991,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The IP address from which the member connected to the coordinator, with a leading slash, such
    * as `/10.0.0.5`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.clientHost}.
    */
   clientHost: string;
@@ -967,6 +999,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The version of the topology with which the member joined. If it is lower than `topology.epoch`,
    * the member runs an outdated topology.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.topologyEpoch}.
    */
   topologyEpoch: number;
@@ -974,6 +1007,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The UUID of the application instance. Members with the same value are stream threads of one
    * instance, and share its state directory.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.processId}.
    */
   processId: string;
@@ -981,6 +1015,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The instance's `application.server` config, at which it serves interactive queries, or null if
    * it is not set.
    *
+   * Type Endpoint, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupDescribeResponseMember.userEndpoint}.
    */
   userEndpoint?: StreamsGroupDescribeResponseEndpointInit | null | undefined;
@@ -988,6 +1023,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The instance's `client.tag.` configs, such as its zone. They are available to the assignor, but
    * Kafka's `sticky` assignor ignores them.
    *
+   * Type []KeyValue, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.clientTags}.
    */
   clientTags: readonly StreamsGroupDescribeResponseKeyValueInit[];
@@ -995,6 +1031,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * How far the member's local state had caught up with the changelogs at its last report, for each
    * task. It is empty if the coordinator has no report, and always before Kafka 4.4.
    *
+   * Type []TaskOffset, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.taskOffsets}.
    */
   taskOffsets: readonly StreamsGroupDescribeResponseTaskOffsetInit[];
@@ -1002,6 +1039,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * Where the changelogs ended at the member's last report, for each task. The difference from
    * `taskOffsets` is the task's lag. It is empty before Kafka 4.4.
    *
+   * Type []TaskOffset, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.taskEndOffsets}.
    */
   taskEndOffsets: readonly StreamsGroupDescribeResponseTaskOffsetInit[];
@@ -1009,6 +1047,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The tasks that are assigned to the member now. It differs from `targetAssignment` during a
    * rebalance.
    *
+   * Type Assignment, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.assignment}.
    */
   assignment: StreamsGroupDescribeResponseAssignmentInit;
@@ -1016,6 +1055,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * The tasks that the assignor chose for the member. Other members may still have to release some
    * of them.
    *
+   * Type Assignment, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.targetAssignment}.
    */
   targetAssignment: StreamsGroupDescribeResponseAssignmentInit;
@@ -1023,6 +1063,7 @@ export interface StreamsGroupDescribeResponseMemberInit {
    * Whether the member uses the classic group protocol. As of Kafka 4.4, streams groups have no
    * such members, so it is always false.
    *
+   * Type bool, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseMember.isClassic}.
    */
   isClassic: boolean;
@@ -1098,6 +1139,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    * Identifies the node within the topology, such as `KSTREAM-SOURCE-0000000000`. Other nodes refer
    * to it by this name in `successors`.
    *
+   * Type string, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.name}.
    */
   name: string;
@@ -1105,6 +1147,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    * 1 for a source, which reads from topics, 2 for a processor, and 3 for a sink, which writes to a
    * topic. It determines whether `sourceTopics`, `stores` or `sinkTopic` applies.
    *
+   * Type int8, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.nodeType}.
    */
   nodeType: number;
@@ -1112,6 +1155,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    * The names of the topics that a source node reads. It is empty for processors and sinks, and can
    * be empty for a source whose topics are not known in advance.
    *
+   * Type []string, versions 1+, entity type topicName.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sourceTopics}.
    */
   sourceTopics: readonly string[];
@@ -1119,6 +1163,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    * The topic that a sink node writes to. It is null for sources and processors, and for a sink
    * that chooses the topic for each record.
    *
+   * Type string, versions 1+, nullable in 1+, default null, entity type topicName.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.sinkTopic}.
    */
   sinkTopic?: string | null | undefined;
@@ -1126,6 +1171,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    * The names of the state stores that are connected to a processor node. It is empty for sources,
    * sinks and stateless processors.
    *
+   * Type []string, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.stores}.
    */
   stores: readonly string[];
@@ -1133,6 +1179,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionNodeInit {
    * The outgoing edges of this node, each as the `name` of a node that receives its records. To
    * find a node's inputs, search the other nodes' lists for its name.
    *
+   * Type []string, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionNode.successors}.
    */
   successors: readonly string[];
@@ -1172,6 +1219,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit 
    * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
    * as `0`, which is also the first part of a task ID.
    *
+   * Type string, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionSubtopology.subtopologyId}.
    */
   subtopologyId: string;
@@ -1179,6 +1227,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit 
    * The source, processor and sink nodes of the subtopology. Their `successors` define the edges
    * between them.
    *
+   * Type []TopologyDescriptionNode, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionSubtopology.nodes}.
    */
   nodes: readonly StreamsGroupDescribeResponseTopologyDescriptionNodeInit[];
@@ -1218,6 +1267,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit 
    * The node that reads the topic from which the global store is filled. Its `nodeType` must be 1
    * (source).
    *
+   * Type TopologyDescriptionNode, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.source}.
    */
   source: StreamsGroupDescribeResponseTopologyDescriptionNodeInit;
@@ -1225,6 +1275,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit 
    * The node that applies the source's records to the global store. Its `nodeType` must be 2
    * (processor).
    *
+   * Type TopologyDescriptionNode, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescriptionGlobalStore.processor}.
    */
   processor: StreamsGroupDescribeResponseTopologyDescriptionNodeInit;
@@ -1264,6 +1315,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionInit {
    * The independent parts of the processing graph, which are connected to each other only through
    * topics.
    *
+   * Type []TopologyDescriptionSubtopology, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescription.subtopologies}.
    */
   subtopologies: readonly StreamsGroupDescribeResponseTopologyDescriptionSubtopologyInit[];
@@ -1271,6 +1323,7 @@ export interface StreamsGroupDescribeResponseTopologyDescriptionInit {
    * The state stores of which every application instance keeps a full copy, as for a
    * `GlobalKTable`. It is empty if the application has none.
    *
+   * Type []TopologyDescriptionGlobalStore, versions 1+.
    * See {@linkcode StreamsGroupDescribeResponseTopologyDescription.globalStores}.
    */
   globalStores: readonly StreamsGroupDescribeResponseTopologyDescriptionGlobalStoreInit[];
@@ -1403,6 +1456,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * (30), GROUP_ID_NOT_FOUND (69), and TOPIC_AUTHORIZATION_FAILED (29) if the client may not
    * describe one of the group's topics.
    *
+   * Type int16, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1410,12 +1464,14 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The name of the streams group, which is the application's `application.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupId}.
    */
   groupId: string;
@@ -1424,6 +1480,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * `Assigning` while a new target assignment is pending, `Reconciling` while members move towards
    * it, `Stable`, or `Dead`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupState}.
    */
   groupState: string;
@@ -1431,6 +1488,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * Increases whenever the group needs a new assignment, such as when its members, the topology's
    * topics or the assignment configs change.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.groupEpoch}.
    */
   groupEpoch: number;
@@ -1438,6 +1496,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * The group epoch for which the target assignment was computed. It is lower than `groupEpoch`
    * while a new assignment is pending.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignmentEpoch}.
    */
   assignmentEpoch: number;
@@ -1445,6 +1504,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * The subtopologies and topics from which the coordinator derives the group's tasks. It has no
    * processor nodes, which are in `topologyDescription`. It is null if the group has an error.
    *
+   * Type Topology, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topology}.
    */
   topology?: StreamsGroupDescribeResponseTopologyInit | null | undefined;
@@ -1452,6 +1512,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * One entry for each stream thread in the group, in no particular order. It is empty if the group
    * has no members or has an error.
    *
+   * Type []Member, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.members}.
    */
   members: readonly StreamsGroupDescribeResponseMemberInit[];
@@ -1459,6 +1520,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * What the client may do on this group, as a bit mask in which bit n is set if `AclOperation` n
    * is allowed. It is -2147483648 if it was not requested or the group has an error.
    *
+   * Type int32, versions 0+, default -2147483648.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.authorizedOperations}.
    */
   authorizedOperations?: number | undefined;
@@ -1466,6 +1528,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * The application's full processing graph, from the broker's topology description plugin
    * (KIP-1331). It is null unless `topologyDescriptionStatus` is 3.
    *
+   * Type TopologyDescription, versions 1+, nullable in 1+, default null.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topologyDescription}.
    */
   topologyDescription?: StreamsGroupDescribeResponseTopologyDescriptionInit | null | undefined;
@@ -1473,6 +1536,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * Whether `topologyDescription` is present, and if not, why: 0 for NOT_REQUESTED, 1 for
    * NOT_STORED, 2 for ERROR in the plugin, and 3 for AVAILABLE.
    *
+   * Type int8, versions 1+, default 0.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.topologyDescriptionStatus}.
    */
   topologyDescriptionStatus?: number | undefined;
@@ -1481,6 +1545,7 @@ export interface StreamsGroupDescribeResponseDescribedGroupInit {
    * selects, such as `sticky` (KIP-1357). The current assignment can come from an earlier choice.
    * It is null if the group has an error.
    *
+   * Type string, versions 1+, nullable in 1+, default null, ignorable.
    * See {@linkcode StreamsGroupDescribeResponseDescribedGroup.assignorName}.
    */
   assignorName?: string | null | undefined;
@@ -1536,6 +1601,7 @@ export interface StreamsGroupDescribeResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -1543,6 +1609,7 @@ export interface StreamsGroupDescribeResponseInit {
    * One entry for each requested group, including those that failed. Match them by `groupId`,
    * because the order can differ from the request.
    *
+   * Type []DescribedGroup, versions 0+.
    * See {@linkcode StreamsGroupDescribeResponse.groups}.
    */
   groups: readonly StreamsGroupDescribeResponseDescribedGroupInit[];

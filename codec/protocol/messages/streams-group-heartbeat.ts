@@ -161,12 +161,14 @@ export interface StreamsGroupHeartbeatRequestKeyValueInit {
    * The name of a topic config, such as `cleanup.policy`, or of a client tag, without the
    * `client.tag.` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestKeyValue.key}.
    */
   key: string;
   /**
    * The setting of that topic config or client tag, as text, such as `compact` or `eu-west-1a`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestKeyValue.value}.
    */
   value: string;
@@ -224,6 +226,7 @@ export interface StreamsGroupHeartbeatRequestTopicInfoInit {
    * The full name of the internal topic, which normally starts with the `application.id` and ends
    * with `-changelog` or `-repartition`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.name}.
    */
   name: string;
@@ -231,6 +234,7 @@ export interface StreamsGroupHeartbeatRequestTopicInfoInit {
    * The partition count that a repartition topic must have, or 0 to let the coordinator derive it.
    * For a changelog topic, anything but 0 fails with STREAMS_INVALID_TOPOLOGY (130).
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.partitions}.
    */
   partitions: number;
@@ -238,6 +242,7 @@ export interface StreamsGroupHeartbeatRequestTopicInfoInit {
    * The number of replicas with which the broker creates the topic if it is missing. With 0 or -1,
    * `default.replication.factor` applies.
    *
+   * Type int16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.replicationFactor}.
    */
   replicationFactor: number;
@@ -245,6 +250,7 @@ export interface StreamsGroupHeartbeatRequestTopicInfoInit {
    * The topic configs, such as `cleanup.policy`, with which the broker creates the topic if it is
    * missing. They are not applied to a topic that exists.
    *
+   * Type []KeyValue, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTopicInfo.topicConfigs}.
    */
   topicConfigs: readonly StreamsGroupHeartbeatRequestKeyValueInit[];
@@ -293,6 +299,7 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
    * The input topics in this set, as positions, counted from 0, in the subtopology's
    * `sourceTopics`.
    *
+   * Type []int16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopics}. Default: empty.
    */
   sourceTopics?: readonly number[] | undefined;
@@ -300,6 +307,7 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
    * The patterns whose topics are in this set, as positions, counted from 0, in the subtopology's
    * `sourceTopicRegex`.
    *
+   * Type []int16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.sourceTopicRegex}. Default: empty.
    */
   sourceTopicRegex?: readonly number[] | undefined;
@@ -307,6 +315,7 @@ export interface StreamsGroupHeartbeatRequestCopartitionGroupInit {
    * The repartition topics in this set, as positions, counted from 0, in the subtopology's
    * `repartitionSourceTopics`.
    *
+   * Type []int16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestCopartitionGroup.repartitionSourceTopics}. Default: empty.
    */
   repartitionSourceTopics?: readonly number[] | undefined;
@@ -391,6 +400,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
    * as `0`, which is also the first part of a task ID.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.subtopologyId}.
    */
   subtopologyId: string;
@@ -398,6 +408,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * The input topics that the subtopology reads, apart from repartition topics. The broker does not
    * create them, and reports the status MISSING_SOURCE_TOPICS until they exist.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopics}. Default: empty.
    */
   sourceTopics?: readonly string[] | undefined;
@@ -405,6 +416,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * Patterns that select further input topics by name. As of Kafka 4.4, the coordinator rejects a
    * list that is not empty with INVALID_REQUEST (42).
    *
+   * Type []string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.sourceTopicRegex}. Default: empty.
    */
   sourceTopicRegex?: readonly string[] | undefined;
@@ -412,6 +424,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * The topics that back the subtopology's state stores. The broker creates missing ones with one
    * partition per task, so their `partitions` must be 0.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.stateChangelogTopics}. Default: empty.
    */
   stateChangelogTopics?: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | undefined;
@@ -419,6 +432,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * The repartition topics that this subtopology writes to, each of which another subtopology
    * reads. Ordinary output topics are not included.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSinkTopics}. Default: empty.
    */
   repartitionSinkTopics?: readonly string[] | undefined;
@@ -426,6 +440,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * The repartition topics that this subtopology reads, with the settings that the broker uses to
    * create them if they are missing.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.repartitionSourceTopics}. Default: empty.
    */
   repartitionSourceTopics?: readonly StreamsGroupHeartbeatRequestTopicInfoInit[] | undefined;
@@ -433,6 +448,7 @@ export interface StreamsGroupHeartbeatRequestSubtopologyInit {
    * Sets of input topics that need equal partition counts, such as the two sides of a join. If the
    * counts differ, the coordinator reports the status INCORRECTLY_PARTITIONED_TOPICS.
    *
+   * Type []CopartitionGroup, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestSubtopology.copartitionGroups}. Default: empty.
    */
   copartitionGroups?: readonly StreamsGroupHeartbeatRequestCopartitionGroupInit[] | undefined;
@@ -474,6 +490,7 @@ export interface StreamsGroupHeartbeatRequestTopologyInit {
    * receives the status STALE_TOPOLOGY. Otherwise its topology must equal the group's, because
    * Kafka does not support updates yet.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTopology.epoch}.
    */
   epoch: number;
@@ -481,6 +498,7 @@ export interface StreamsGroupHeartbeatRequestTopologyInit {
    * The parts of the topology that are connected to each other only through topics. Each is run as
    * one task per input partition.
    *
+   * Type []Subtopology, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTopology.subtopologies}.
    */
   subtopologies: readonly StreamsGroupHeartbeatRequestSubtopologyInit[];
@@ -518,6 +536,7 @@ export interface StreamsGroupHeartbeatRequestTaskIdsInit {
   /**
    * The `subtopologyId` of the subtopology that these tasks run.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTaskIds.subtopologyId}.
    */
   subtopologyId: string;
@@ -525,6 +544,7 @@ export interface StreamsGroupHeartbeatRequestTaskIdsInit {
    * One partition number for each task. A task processes that partition of each input topic of the
    * subtopology, so subtopology `0` and partition 3 make task `0_3`.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTaskIds.partitions}.
    */
   partitions: readonly number[];
@@ -564,6 +584,7 @@ export interface StreamsGroupHeartbeatRequestEndpointInit {
    * The host part of the instance's `application.server` config. Kafka passes it on and never
    * connects to it.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestEndpoint.host}.
    */
   host: string;
@@ -571,6 +592,7 @@ export interface StreamsGroupHeartbeatRequestEndpointInit {
    * The port part of the instance's `application.server` config, on which the application serves
    * interactive queries.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestEndpoint.port}.
    */
   port: number;
@@ -619,6 +641,7 @@ export interface StreamsGroupHeartbeatRequestTaskOffsetInit {
    * The `subtopologyId` of the subtopology that the task runs. With `partition`, it identifies the
    * task.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.subtopologyId}.
    */
   subtopologyId: string;
@@ -626,6 +649,7 @@ export interface StreamsGroupHeartbeatRequestTaskOffsetInit {
    * The number of the input partition that the task processes, which is the second part of its task
    * ID.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.partition}.
    */
   partition: number;
@@ -633,6 +657,7 @@ export interface StreamsGroupHeartbeatRequestTaskOffsetInit {
    * A sum over all changelog partitions of the task: of the positions of its local state in
    * `taskOffsets`, and of the end offsets in `taskEndOffsets`.
    *
+   * Type int64, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequestTaskOffset.offset}.
    */
   offset: bigint;
@@ -823,6 +848,7 @@ export interface StreamsGroupHeartbeatRequestInit {
   /**
    * The name of the streams group, which is the application's `application.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode StreamsGroupHeartbeatRequest.groupId}.
    */
   groupId: string;
@@ -830,6 +856,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * An ID that the member generates, normally a UUID, and keeps when it rejoins. It must not be
    * empty.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequest.memberId}.
    */
   memberId: string;
@@ -837,6 +864,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The epoch from the last response, or a `MemberEpoch` constant: `JOIN_GROUP` (0), `LEAVE_GROUP`
    * (-1), or `LEAVE_GROUP_STATIC` (-2) for a static member that will return.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequest.memberEpoch}.
    */
   memberEpoch: number;
@@ -844,6 +872,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The `endpointInformationEpoch` of the last response. If it differs from the group's, the
    * coordinator returns `partitionsByUserEndpoint`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatRequest.endpointInformationEpoch}.
    */
   endpointInformationEpoch: number;
@@ -851,6 +880,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * Identifies a static member across restarts, based on `group.instance.id`, and is null for a
    * dynamic member. Before Kafka 4.4, any value other than null fails with INVALID_REQUEST (42).
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.instanceId}.
    */
   instanceId?: string | null | undefined;
@@ -858,6 +888,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The rack in which the member runs, which is made available to the assignor. Null means that
    * there is none or keeps the last value. An empty string is rejected.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.rackId}.
    */
   rackId?: string | null | undefined;
@@ -866,6 +897,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * milliseconds, from `max.poll.interval.ms`. It is required when joining. Afterwards, -1 keeps
    * the last value.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode StreamsGroupHeartbeatRequest.rebalanceTimeoutMs}.
    */
   rebalanceTimeoutMs?: number | undefined;
@@ -874,6 +906,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * It is required when joining, and must be null in other heartbeats. The first member's topology
    * becomes the group's.
    *
+   * Type Topology, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.topology}.
    */
   topology?: StreamsGroupHeartbeatRequestTopologyInit | null | undefined;
@@ -881,6 +914,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The tasks whose input the member processes now. The three task lists must be empty when
    * joining. Afterwards, either send all three, or set all three to null if they are unchanged.
    *
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.activeTasks}.
    */
   activeTasks?: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null | undefined;
@@ -888,6 +922,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The tasks for which the member keeps a copy of the state, for failover, without processing
    * input. It must be null exactly when `activeTasks` is null.
    *
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.standbyTasks}.
    */
   standbyTasks?: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null | undefined;
@@ -896,6 +931,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * exactly when `activeTasks` is null. Before Kafka 4.4, the coordinator rejects a list that is
    * not empty.
    *
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.warmupTasks}.
    */
   warmupTasks?: readonly StreamsGroupHeartbeatRequestTaskIdsInit[] | null | undefined;
@@ -903,6 +939,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The UUID of the application instance, which its stream threads share. The assignor uses it to
    * keep copies of a task on different instances. Null keeps the last value.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.processId}.
    */
   processId?: string | null | undefined;
@@ -911,6 +948,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * interactive queries. It is null if it is not set, and can be null after joining if it is
    * unchanged.
    *
+   * Type Endpoint, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.userEndpoint}.
    */
   userEndpoint?: StreamsGroupHeartbeatRequestEndpointInit | null | undefined;
@@ -918,6 +956,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * The instance's `client.tag.` configs, such as its zone. They are available to the assignor, but
    * Kafka's `sticky` assignor ignores them. Null keeps the last tags.
    *
+   * Type []KeyValue, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.clientTags}.
    */
   clientTags?: readonly StreamsGroupHeartbeatRequestKeyValueInit[] | null | undefined;
@@ -925,6 +964,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * How far the member's local state has caught up with the changelogs, for each task, so that the
    * assignor can estimate lag. Null keeps the last values. Before Kafka 4.4, it must be null.
    *
+   * Type []TaskOffset, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.taskOffsets}.
    */
   taskOffsets?: readonly StreamsGroupHeartbeatRequestTaskOffsetInit[] | null | undefined;
@@ -932,6 +972,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * Where the changelogs end, for each task. The difference from `taskOffsets` is the task's lag.
    * Null keeps the last values. Before Kafka 4.4, it must be null.
    *
+   * Type []TaskOffset, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatRequest.taskEndOffsets}.
    */
   taskEndOffsets?: readonly StreamsGroupHeartbeatRequestTaskOffsetInit[] | null | undefined;
@@ -939,6 +980,7 @@ export interface StreamsGroupHeartbeatRequestInit {
    * Set this to true to stop the whole application, as after a fatal error. The coordinator then
    * returns the status SHUTDOWN_APPLICATION to every member.
    *
+   * Type bool, versions 0+, default false.
    * See {@linkcode StreamsGroupHeartbeatRequest.shutdownApplication}.
    */
   shutdownApplication?: boolean | undefined;
@@ -1592,6 +1634,7 @@ export interface StreamsGroupHeartbeatResponseStatusInit {
    * MISSING_INTERNAL_TOPICS, 4 for SHUTDOWN_APPLICATION, 5 for ASSIGNMENT_DELAYED and, from version
    * 1, 6 for MISSING_CLIENT_TAGS.
    *
+   * Type int8, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseStatus.statusCode}.
    */
   statusCode: number;
@@ -1599,6 +1642,7 @@ export interface StreamsGroupHeartbeatResponseStatusInit {
    * An explanation for people to read, such as the names of the missing topics. Its wording is not
    * stable, so branch on `statusCode`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseStatus.statusDetail}.
    */
   statusDetail: string;
@@ -1636,6 +1680,7 @@ export interface StreamsGroupHeartbeatResponseTaskIdsInit {
   /**
    * The `subtopologyId` of the subtopology that these tasks run.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseTaskIds.subtopologyId}.
    */
   subtopologyId: string;
@@ -1643,6 +1688,7 @@ export interface StreamsGroupHeartbeatResponseTaskIdsInit {
    * One partition number for each task. A task processes that partition of each input topic of the
    * subtopology, so subtopology `0` and partition 3 make task `0_3`.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseTaskIds.partitions}.
    */
   partitions: readonly number[];
@@ -1682,6 +1728,7 @@ export interface StreamsGroupHeartbeatResponseEndpointInit {
    * The host part of the instance's `application.server` config. Kafka passes it on and never
    * connects to it.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseEndpoint.host}.
    */
   host: string;
@@ -1689,6 +1736,7 @@ export interface StreamsGroupHeartbeatResponseEndpointInit {
    * The port part of the instance's `application.server` config, on which the application serves
    * interactive queries.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseEndpoint.port}.
    */
   port: number;
@@ -1725,12 +1773,14 @@ export interface StreamsGroupHeartbeatResponseTopicPartitionInit {
   /**
    * The name of a source or repartition topic that the member's tasks read.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.topic}.
    */
   topic: string;
   /**
    * The numbers of this topic's partitions whose tasks the member hosts.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseTopicPartition.partitions}.
    */
   partitions: readonly number[];
@@ -1779,6 +1829,7 @@ export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
    * The member's `application.server` config. Stream threads of one instance share it, so it can
    * appear in several entries.
    *
+   * Type Endpoint, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.userEndpoint}.
    */
   userEndpoint: StreamsGroupHeartbeatResponseEndpointInit;
@@ -1786,6 +1837,7 @@ export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
    * The source and repartition topic partitions of the member's active tasks, for which it has the
    * latest state.
    *
+   * Type []TopicPartition, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.activePartitions}.
    */
   activePartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[];
@@ -1793,6 +1845,7 @@ export interface StreamsGroupHeartbeatResponseEndpointToPartitionsInit {
    * The source and repartition topic partitions of the member's standby tasks, for which its state
    * can be stale.
    *
+   * Type []TopicPartition, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponseEndpointToPartitions.standbyPartitions}.
    */
   standbyPartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionInit[];
@@ -1979,6 +2032,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -1988,6 +2042,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * (130). After TOPIC_AUTHORIZATION_FAILED (29), the member can continue once it has the
    * permission.
    *
+   * Type int16, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -1995,12 +2050,14 @@ export interface StreamsGroupHeartbeatResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
   /**
    * The ID that the member sent, repeated by the coordinator. It is empty after an error.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.memberId}.
    */
   memberId: string;
@@ -2008,6 +2065,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * The epoch that the member must send in its next heartbeat. It increases as the member moves to
    * newer assignments. It is negative after the member leaves.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.memberEpoch}.
    */
   memberEpoch: number;
@@ -2016,6 +2074,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * `streams.heartbeat.interval.ms` config, or else the broker's
    * `group.streams.heartbeat.interval.ms`.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.heartbeatIntervalMs}.
    */
   heartbeatIntervalMs: number;
@@ -2023,6 +2082,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * The 32-bit predecessor of `acceptableRecoveryLag`, which replaces it in version 1. Kafka's
    * coordinator leaves it at 0.
    *
+   * Type int32, versions 0.
    * See {@linkcode StreamsGroupHeartbeatResponse.acceptableRecoveryLagLegacy}.
    */
   acceptableRecoveryLagLegacy?: number | undefined;
@@ -2031,6 +2091,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * the group's `streams.task.offset.interval.ms` config or the broker's default. It is 0 before
    * Kafka 4.4.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.taskOffsetIntervalMs}.
    */
   taskOffsetIntervalMs: number;
@@ -2039,6 +2100,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * comes from the group's `streams.acceptable.recovery.lag` config or the broker's default, and is
    * -1 if it is not known.
    *
+   * Type int64, versions 1+, default -1, ignorable.
    * See {@linkcode StreamsGroupHeartbeatResponse.acceptableRecoveryLag}.
    */
   acceptableRecoveryLag?: bigint | undefined;
@@ -2046,6 +2108,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * Conditions that affect the member or the group without failing the heartbeat, such as missing
    * topics. An empty list means that there are none, and with null, the client keeps the last list.
    *
+   * Type []Status, versions 0+, nullable in 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.status}.
    */
   status: readonly StreamsGroupHeartbeatResponseStatusInit[] | null;
@@ -2053,6 +2116,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * All tasks whose input the member should process now. The three task lists are null together if
    * the assignment is unchanged. The member confirms a new assignment in its next heartbeat.
    *
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatResponse.activeTasks}.
    */
   activeTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null | undefined;
@@ -2060,6 +2124,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * All tasks for which the member should keep a copy of the state from the changelogs, for
    * failover. It is null if the assignment is unchanged.
    *
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatResponse.standbyTasks}.
    */
   standbyTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null | undefined;
@@ -2067,6 +2132,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * All tasks whose state the member should restore, so that they can move to it once it has caught
    * up. It is null if the assignment is unchanged.
    *
+   * Type []TaskIds, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatResponse.warmupTasks}.
    */
   warmupTasks?: readonly StreamsGroupHeartbeatResponseTaskIdsInit[] | null | undefined;
@@ -2074,6 +2140,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * If true, the member should send StreamsGroupTopologyDescriptionUpdate, because the broker's
    * plugin lacks a description for the current topology epoch (KIP-1331).
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode StreamsGroupHeartbeatResponse.topologyDescriptionRequired}.
    */
   topologyDescriptionRequired?: boolean | undefined;
@@ -2081,6 +2148,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * The version of the group's mapping from endpoints to partitions. The member repeats it in its
    * next heartbeat, so that the mapping is sent only after a change.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupHeartbeatResponse.endpointInformationEpoch}.
    */
   endpointInformationEpoch: number;
@@ -2089,6 +2157,7 @@ export interface StreamsGroupHeartbeatResponseInit {
    * entry for each member that has an endpoint. It is null if the request's
    * `endpointInformationEpoch` was current.
    *
+   * Type []EndpointToPartitions, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupHeartbeatResponse.partitionsByUserEndpoint}.
    */
   partitionsByUserEndpoint?: readonly StreamsGroupHeartbeatResponseEndpointToPartitionsInit[] | null | undefined;

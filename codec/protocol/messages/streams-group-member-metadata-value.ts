@@ -139,6 +139,7 @@ export interface StreamsGroupMemberMetadataValueEndpointInit {
    * The host in `application.server`, at which the application serves interactive queries. It is
    * not a broker's address.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValueEndpoint.host}.
    */
   host: string;
@@ -146,6 +147,7 @@ export interface StreamsGroupMemberMetadataValueEndpointInit {
    * The port in `application.server`. The application listens on it, and Kafka itself never
    * connects to it.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValueEndpoint.port}.
    */
   port: number;
@@ -182,12 +184,14 @@ export interface StreamsGroupMemberMetadataValueKeyValueInit {
   /**
    * The tag's name without the `client.tag.` prefix, such as `zone`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValueKeyValue.key}.
    */
   key: string;
   /**
    * The instance's value for this tag, such as `eu-central-1a` for a zone.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValueKeyValue.value}.
    */
   value: string;
@@ -300,12 +304,14 @@ export interface StreamsGroupMemberMetadataValueInit {
    * The `group.instance.id` of a static member, which keeps its identity across restarts. It is
    * null for a dynamic member.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.instanceId}.
    */
   instanceId: string | null;
   /**
    * The rack that the member reported in its heartbeat, or null if it reported none.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.rackId}.
    */
   rackId: string | null;
@@ -313,12 +319,14 @@ export interface StreamsGroupMemberMetadataValueInit {
    * The `client.id` from the header of the member's request. It is reported when the group is
    * described, and need not be unique.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.clientId}.
    */
   clientId: string;
   /**
    * The IP address from which the member connected, in Java's format, such as `/10.0.0.7`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.clientHost}.
    */
   clientHost: string;
@@ -326,6 +334,7 @@ export interface StreamsGroupMemberMetadataValueInit {
    * How long the member may take to revoke tasks before the coordinator removes it, in
    * milliseconds. It comes from the `max.poll.interval.ms` config.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode StreamsGroupMemberMetadataValue.rebalanceTimeoutMs}.
    */
   rebalanceTimeoutMs?: number | undefined;
@@ -333,6 +342,7 @@ export interface StreamsGroupMemberMetadataValueInit {
    * The epoch of the topology that the member runs. If it is lower than the epoch of the group's
    * topology, the member is stale.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.topologyEpoch}.
    */
   topologyEpoch: number;
@@ -340,6 +350,7 @@ export interface StreamsGroupMemberMetadataValueInit {
    * Identifies the Kafka Streams instance. Its stream threads are separate members with the same
    * process ID, so that the assignor can keep copies of a task on different instances.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.processId}.
    */
   processId: string;
@@ -347,6 +358,7 @@ export interface StreamsGroupMemberMetadataValueInit {
    * The instance's `application.server` config, or null if it is not set. The coordinator passes it
    * to the other members, so that they can route interactive queries.
    *
+   * Type Endpoint, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupMemberMetadataValue.userEndpoint}.
    */
   userEndpoint?: StreamsGroupMemberMetadataValueEndpointInit | null | undefined;
@@ -354,6 +366,7 @@ export interface StreamsGroupMemberMetadataValueInit {
    * The instance's `client.tag.` configs, such as its zone, sorted by key. They are available to
    * the assignor, but Kafka's `sticky` assignor ignores them.
    *
+   * Type []KeyValue, versions 0+.
    * See {@linkcode StreamsGroupMemberMetadataValue.clientTags}.
    */
   clientTags: readonly StreamsGroupMemberMetadataValueKeyValueInit[];

@@ -138,12 +138,14 @@ export interface StreamsGroupMetadataValueLastAssignmentConfigInit {
   /**
    * The name under which the assignor receives the setting, such as `num.standby.replicas`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.key}.
    */
   key: string;
   /**
    * The effective value as text, from the group's config or else from the broker's default.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupMetadataValueLastAssignmentConfig.value}.
    */
   value: string;
@@ -231,6 +233,7 @@ export interface StreamsGroupMetadataValueInit {
    * The group epoch, which increases when the members, the topology's topics or the assignment
    * configs change. Each increase calls for a new target assignment.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupMetadataValue.epoch}.
    */
   epoch: number;
@@ -238,6 +241,7 @@ export interface StreamsGroupMetadataValueInit {
    * A hash of the IDs, names, partition counts and replica racks of the topics that the topology
    * needs (KIP-1101). When it changes, the coordinator increases the group epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode StreamsGroupMetadataValue.metadataHash}.
    */
   metadataHash: bigint;
@@ -245,6 +249,7 @@ export interface StreamsGroupMetadataValueInit {
    * The epoch of the topology that was found ready to run, with all its topics present and
    * correctly partitioned, or -1 if it is not ready.
    *
+   * Type int32, versions 0+, tag 0 in 0+, default -1.
    * See {@linkcode StreamsGroupMetadataValue.validatedTopologyEpoch}.
    */
   validatedTopologyEpoch?: number | undefined;
@@ -252,6 +257,7 @@ export interface StreamsGroupMetadataValueInit {
    * The group configs that affect assignment, as of this epoch. If the current values differ, the
    * coordinator increases the group epoch. Older records lack them.
    *
+   * Type []LastAssignmentConfig, versions 0+, nullable in 0+, tag 1 in 0+.
    * See {@linkcode StreamsGroupMetadataValue.lastAssignmentConfigs}.
    */
   lastAssignmentConfigs?: readonly StreamsGroupMetadataValueLastAssignmentConfigInit[] | null | undefined;
@@ -259,6 +265,7 @@ export interface StreamsGroupMetadataValueInit {
    * The topology epoch whose description the broker's topology description plugin has stored
    * (KIP-1331). It is -1 if there is none, and -2 if it is uncertain whether the plugin has one.
    *
+   * Type int32, versions 0+, tag 2 in 0+, default -1.
    * See {@linkcode StreamsGroupMetadataValue.storedDescriptionTopologyEpoch}.
    */
   storedDescriptionTopologyEpoch?: number | undefined;
@@ -266,6 +273,7 @@ export interface StreamsGroupMetadataValueInit {
    * The topology epoch whose description the plugin rejected permanently, or -1 if there is none
    * (KIP-1331). The coordinator does not request a description for that epoch again.
    *
+   * Type int32, versions 0+, tag 3 in 0+, default -1.
    * See {@linkcode StreamsGroupMetadataValue.failedDescriptionTopologyEpoch}.
    */
   failedDescriptionTopologyEpoch?: number | undefined;

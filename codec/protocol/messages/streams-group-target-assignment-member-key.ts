@@ -131,12 +131,14 @@ export interface StreamsGroupTargetAssignmentMemberKeyInit {
    * The name of the streams group, which is the `application.id` config of the Kafka Streams
    * application.
    *
+   * Type string, versions 0.
    * See {@linkcode StreamsGroupTargetAssignmentMemberKey.groupId}.
    */
   groupId: string;
   /**
    * Identifies the member, which is one stream thread, within the group. The client generates it.
    *
+   * Type string, versions 0.
    * See {@linkcode StreamsGroupTargetAssignmentMemberKey.memberId}.
    */
   memberId: string;

@@ -128,6 +128,7 @@ export interface StreamsGroupTargetAssignmentMemberValueTaskIdsInit {
   /**
    * The subtopology that these tasks run, as named in the group's StreamsGroupTopologyValue.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.subtopologyId}.
    */
   subtopologyId: string;
@@ -135,6 +136,7 @@ export interface StreamsGroupTargetAssignmentMemberValueTaskIdsInit {
    * One partition index for each task, in ascending order. A task is identified by its subtopology
    * and the index of the input partitions that it processes.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode StreamsGroupTargetAssignmentMemberValueTaskIds.partitions}.
    */
   partitions: readonly number[];
@@ -194,6 +196,7 @@ export interface StreamsGroupTargetAssignmentMemberValueInit {
    * The tasks whose input the member should eventually process, by subtopology. Another member may
    * still have to revoke them first.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupTargetAssignmentMemberValue.activeTasks}.
    */
   activeTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
@@ -201,12 +204,14 @@ export interface StreamsGroupTargetAssignmentMemberValueInit {
    * The stateful tasks for which the member should keep a copy of the state, so that it can take
    * over quickly after a failure.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupTargetAssignmentMemberValue.standbyTasks}.
    */
   standbyTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];
   /**
    * The tasks whose state the member should restore in preparation for taking them over.
    *
+   * Type []TaskIds, versions 0+.
    * See {@linkcode StreamsGroupTargetAssignmentMemberValue.warmupTasks}.
    */
   warmupTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsInit[];

@@ -123,6 +123,7 @@ export interface StreamsGroupTargetAssignmentMetadataKeyInit {
    * The name of the streams group, which is the `application.id` config of the Kafka Streams
    * application.
    *
+   * Type string, versions 0.
    * See {@linkcode StreamsGroupTargetAssignmentMetadataKey.groupId}.
    */
   groupId: string;

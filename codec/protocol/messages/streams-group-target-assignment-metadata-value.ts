@@ -142,6 +142,7 @@ export interface StreamsGroupTargetAssignmentMetadataValueInit {
    * The group epoch for which the target assignment was computed. While the group epoch is higher,
    * a new assignment is due. Members reach this epoch as they reconcile.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupTargetAssignmentMetadataValue.assignmentEpoch}.
    */
   assignmentEpoch: number;
@@ -150,6 +151,7 @@ export interface StreamsGroupTargetAssignmentMetadataValueInit {
    * known. The next one is not computed until `group.streams.assignment.interval.ms` has passed
    * (KIP-1263).
    *
+   * Type int64, versions 0+, tag 0 in 0+, default 0, ignorable.
    * See {@linkcode StreamsGroupTargetAssignmentMetadataValue.assignmentTimestamp}.
    */
   assignmentTimestamp?: bigint | undefined;

@@ -181,6 +181,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * Identifies the node within the topology, such as `KSTREAM-SOURCE-0000000000`. Other nodes refer
    * to it by this name in `successors`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.name}.
    */
   name: string;
@@ -188,6 +189,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * 1 for a source, which reads from topics, 2 for a processor, and 3 for a sink, which writes to a
    * topic. It determines whether `sourceTopics`, `stores` or `sinkTopic` applies.
    *
+   * Type int8, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.nodeType}.
    */
   nodeType: number;
@@ -195,6 +197,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The names of the topics that a source node reads. It is empty for processors and sinks, and can
    * be empty for a source whose topics are not known in advance.
    *
+   * Type []string, versions 0+, entity type topicName.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.sourceTopics}.
    */
   sourceTopics: readonly string[];
@@ -202,6 +205,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The topic that a sink node writes to. It is null for sources and processors, and for a sink
    * that chooses the topic for each record.
    *
+   * Type string, versions 0+, nullable in 0+, default null, entity type topicName.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.sinkTopic}.
    */
   sinkTopic?: string | null | undefined;
@@ -209,6 +213,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The names of the state stores that are connected to a processor node. It is empty for sources,
    * sinks and stateless processors.
    *
+   * Type []string, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.stores}.
    */
   stores: readonly string[];
@@ -216,6 +221,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The names of the nodes to which this node forwards records. Predecessors are not sent, and can
    * be derived from these lists.
    *
+   * Type []string, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNode.successors}.
    */
   successors: readonly string[];
@@ -255,6 +261,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * Identifies the subtopology within the topology. Kafka Streams uses its number as a string, such
    * as `0`, which is also the first part of a task ID.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology.subtopologyId}.
    */
   subtopologyId: string;
@@ -262,6 +269,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The source, processor and sink nodes of the subtopology. Their `successors` define the edges
    * between them.
    *
+   * Type []TopologyDescriptionNode, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopology.nodes}.
    */
   nodes: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit[];
@@ -301,6 +309,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The node that reads the topic from which the global store is filled. Its `nodeType` must be 1
    * (source).
    *
+   * Type TopologyDescriptionNode, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore.source}.
    */
   source: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit;
@@ -308,6 +317,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The node that applies the source's records to the global store. Its `nodeType` must be 2
    * (processor).
    *
+   * Type TopologyDescriptionNode, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStore.processor}.
    */
   processor: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionNodeInit;
@@ -347,6 +357,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The independent parts of the processing graph, which are connected to each other only through
    * topics.
    *
+   * Type []TopologyDescriptionSubtopology, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.subtopologies}.
    */
   subtopologies: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionSubtopologyInit[];
@@ -354,6 +365,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription
    * The state stores of which every application instance keeps a full copy, as for a
    * `GlobalKTable`. It is empty if the application has none.
    *
+   * Type []TopologyDescriptionGlobalStore, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequestTopologyDescription.globalStores}.
    */
   globalStores: readonly StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionGlobalStoreInit[];
@@ -423,6 +435,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
   /**
    * The name of the streams group, which is the application's `application.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.groupId}.
    */
   groupId: string;
@@ -430,6 +443,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
    * The ID that the sender uses in StreamsGroupHeartbeat. If it is not a current member, the
    * request fails with UNKNOWN_MEMBER_ID (25).
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.memberId}.
    */
   memberId: string;
@@ -437,6 +451,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
    * The version of the topology that is described. If it is not the group's current topology epoch,
    * the request fails with INVALID_REQUEST (42).
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyEpoch}.
    */
   topologyEpoch: number;
@@ -444,6 +459,7 @@ export interface StreamsGroupTopologyDescriptionUpdateRequestInit {
    * The application's nodes, edges and state stores, as `Topology.describe()` reports them. It
    * serves tools and operators, and does not affect task assignment.
    *
+   * Type TopologyDescription, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateRequest.topologyDescription}.
    */
   topologyDescription: StreamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionInit;
@@ -881,6 +897,7 @@ export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -889,6 +906,7 @@ export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
    * (69), UNSUPPORTED_VERSION (35) if the broker has no plugin, and
    * STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED (135) if the plugin failed.
    *
+   * Type int16, versions 0+.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -896,6 +914,7 @@ export interface StreamsGroupTopologyDescriptionUpdateResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode StreamsGroupTopologyDescriptionUpdateResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;

@@ -113,6 +113,7 @@ export interface StreamsGroupTopologyKeyInit {
    * The name of the streams group, which is the `application.id` config of the Kafka Streams
    * application.
    *
+   * Type string, versions 0.
    * See {@linkcode StreamsGroupTopologyKey.groupId}.
    */
   groupId: string;

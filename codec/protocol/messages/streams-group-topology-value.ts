@@ -134,12 +134,14 @@ export interface StreamsGroupTopologyValueTopicConfigInit {
   /**
    * The name of a topic config, such as `cleanup.policy` or `retention.ms`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueTopicConfig.key}.
    */
   key: string;
   /**
    * The config's value as text, as it is passed to CreateTopics.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueTopicConfig.value}.
    */
   value: string;
@@ -195,6 +197,7 @@ export interface StreamsGroupTopologyValueTopicInfoInit {
    * The internal topic's full name, which usually starts with the `application.id` and ends with
    * `-changelog` or `-repartition`.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueTopicInfo.name}.
    */
   name: string;
@@ -202,18 +205,21 @@ export interface StreamsGroupTopologyValueTopicInfoInit {
    * The partition count that the application requires, or 0 to let the coordinator derive it from
    * the input topics. It must be 0 for a changelog topic.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueTopicInfo.partitions}.
    */
   partitions: number;
   /**
    * How many replicas to create the topic with, or 0 for the cluster's default.
    *
+   * Type int16, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueTopicInfo.replicationFactor}.
    */
   replicationFactor: number;
   /**
    * The configs to create the topic with. They are not applied to a topic that already exists.
    *
+   * Type []TopicConfig, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueTopicInfo.topicConfigs}.
    */
   topicConfigs: readonly StreamsGroupTopologyValueTopicConfigInit[];
@@ -259,12 +265,14 @@ export interface StreamsGroupTopologyValueCopartitionGroupInit {
   /**
    * The input topics in this set, as positions in the subtopology's `sourceTopics`, counted from 0.
    *
+   * Type []int16, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopics}.
    */
   sourceTopics: readonly number[];
   /**
    * The patterns in this set, as positions in the subtopology's `sourceTopicRegex`, counted from 0.
    *
+   * Type []int16, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueCopartitionGroup.sourceTopicRegex}.
    */
   sourceTopicRegex: readonly number[];
@@ -272,6 +280,7 @@ export interface StreamsGroupTopologyValueCopartitionGroupInit {
    * The repartition topics in this set, as positions in the subtopology's
    * `repartitionSourceTopics`, counted from 0.
    *
+   * Type []int16, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueCopartitionGroup.repartitionSourceTopics}.
    */
   repartitionSourceTopics: readonly number[];
@@ -353,6 +362,7 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
   /**
    * Identifies the subtopology within the topology. Task assignments refer to it by this ID.
    *
+   * Type string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.subtopologyId}.
    */
   subtopologyId: string;
@@ -360,12 +370,14 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
    * The names of the application's input topics that this subtopology reads. The coordinator does
    * not create them, and assigns no tasks while one is missing.
    *
+   * Type []string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.sourceTopics}.
    */
   sourceTopics: readonly string[];
   /**
    * Patterns that select further input topics by name. Kafka 4.3 rejects topologies that have any.
    *
+   * Type []string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.sourceTopicRegex}.
    */
   sourceTopicRegex: readonly string[];
@@ -373,6 +385,7 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
    * The internal topics that back up this subtopology's state stores. The coordinator has missing
    * ones created, with one partition for each task.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.stateChangelogTopics}.
    */
   stateChangelogTopics: readonly StreamsGroupTopologyValueTopicInfoInit[];
@@ -380,6 +393,7 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
    * The names of the repartition topics that this subtopology writes to, and that other
    * subtopologies read.
    *
+   * Type []string, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.repartitionSinkTopics}.
    */
   repartitionSinkTopics: readonly string[];
@@ -387,6 +401,7 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
    * The internal repartition topics that this subtopology reads. The coordinator has missing ones
    * created.
    *
+   * Type []TopicInfo, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.repartitionSourceTopics}.
    */
   repartitionSourceTopics: readonly StreamsGroupTopologyValueTopicInfoInit[];
@@ -394,6 +409,7 @@ export interface StreamsGroupTopologyValueSubtopologyInit {
    * The sets of input topics that must have equal partition counts, for example because they are
    * joined by key.
    *
+   * Type []CopartitionGroup, versions 0+.
    * See {@linkcode StreamsGroupTopologyValueSubtopology.copartitionGroups}.
    */
   copartitionGroups: readonly StreamsGroupTopologyValueCopartitionGroupInit[];
@@ -447,6 +463,7 @@ export interface StreamsGroupTopologyValueInit {
    * The version of the topology, as the application reported it. The coordinator compares it with
    * each member's `topologyEpoch` to find stale members.
    *
+   * Type int32, versions 0+.
    * See {@linkcode StreamsGroupTopologyValue.epoch}.
    */
   epoch: number;
@@ -454,6 +471,7 @@ export interface StreamsGroupTopologyValueInit {
    * The parts of the topology that run independently and are connected only by topics. Each has one
    * task for each index of its input partitions.
    *
+   * Type []Subtopology, versions 0+.
    * See {@linkcode StreamsGroupTopologyValue.subtopologies}.
    */
   subtopologies: readonly StreamsGroupTopologyValueSubtopologyInit[];

@@ -126,12 +126,14 @@ export interface SubscriptionInfoDataTaskIdInit {
   /**
    * The number of the task's subtopology, which is the 2 in the task ID `2_5`.
    *
+   * Type int32, versions 1-6.
    * See {@linkcode SubscriptionInfoDataTaskId.topicGroupId}.
    */
   topicGroupId: number;
   /**
    * The index of the input partitions that the task processes, which is the 5 in the task ID `2_5`.
    *
+   * Type int32, versions 1-6.
    * See {@linkcode SubscriptionInfoDataTaskId.partition}.
    */
   partition: number;
@@ -169,6 +171,7 @@ export interface SubscriptionInfoDataPartitionToOffsetSumInit {
    * The index of the input partitions that the task processes. With the enclosing `topicGroupId`,
    * it forms the task ID.
    *
+   * Type int32, versions 7-9.
    * See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.partition}.
    */
   partition: number;
@@ -176,6 +179,7 @@ export interface SubscriptionInfoDataPartitionToOffsetSumInit {
    * The sum of the changelog offsets that the task's local stores have reached. -2 marks a running
    * active task, which counts as caught up, and -3 an unknown sum.
    *
+   * Type int64, versions 7-9.
    * See {@linkcode SubscriptionInfoDataPartitionToOffsetSum.offsetSum}.
    */
   offsetSum: bigint;
@@ -237,12 +241,14 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
   /**
    * The number of the task's subtopology, which is the 2 in the task ID `2_5`.
    *
+   * Type int32, versions 7+.
    * See {@linkcode SubscriptionInfoDataTaskOffsetSum.topicGroupId}.
    */
   topicGroupId: number;
   /**
    * The index of the input partitions that the task processes, which is the 5 in the task ID `2_5`.
    *
+   * Type int32, versions 10+.
    * See {@linkcode SubscriptionInfoDataTaskOffsetSum.partition}.
    */
   partition?: number | undefined;
@@ -250,6 +256,7 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
    * The sum of the changelog offsets that the task's local stores have reached. -2 marks a running
    * active task, which counts as caught up, and -3 an unknown sum.
    *
+   * Type int64, versions 10+.
    * See {@linkcode SubscriptionInfoDataTaskOffsetSum.offsetSum}.
    */
   offsetSum?: bigint | undefined;
@@ -257,6 +264,7 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
    * The name of the task's topology if the application uses the experimental named topologies, and
    * otherwise null.
    *
+   * Type string, versions 10+, nullable in 10+.
    * See {@linkcode SubscriptionInfoDataTaskOffsetSum.namedTopology}.
    */
   namedTopology?: string | null | undefined;
@@ -264,6 +272,7 @@ export interface SubscriptionInfoDataTaskOffsetSumInit {
    * One entry for each task of this subtopology that the client runs or has state for. From version
    * 10, `partition` and `offsetSum` replace it.
    *
+   * Type []PartitionToOffsetSum, versions 7-9.
    * See {@linkcode SubscriptionInfoDataTaskOffsetSum.partitionToOffsetSum}.
    */
   partitionToOffsetSum?: readonly SubscriptionInfoDataPartitionToOffsetSumInit[] | undefined;
@@ -300,12 +309,14 @@ export interface SubscriptionInfoDataClientTagInit {
    * The tag's name in UTF-8, without the `client.tag.` prefix. It affects assignment if it is
    * listed in `rack.aware.assignment.tags`.
    *
+   * Type bytes, versions 11+.
    * See {@linkcode SubscriptionInfoDataClientTag.key}.
    */
   key: Uint8Array;
   /**
    * The instance's value for this tag in UTF-8, such as `eu-central-1a` for a zone.
    *
+   * Type bytes, versions 11+.
    * See {@linkcode SubscriptionInfoDataClientTag.value}.
    */
   value: Uint8Array;
@@ -430,6 +441,7 @@ export interface SubscriptionInfoDataInit {
    * The version in which the remaining fields are encoded. There is no separate version prefix, so
    * a reader decodes this field first.
    *
+   * Type int32, versions 1+.
    * See {@linkcode SubscriptionInfoData.version}.
    */
   version?: number | undefined;
@@ -437,6 +449,7 @@ export interface SubscriptionInfoDataInit {
    * The highest version that the client can use. During a rolling upgrade, it lets the group agree
    * on a version that all members support (KIP-268).
    *
+   * Type int32, versions 3+, default -1.
    * See {@linkcode SubscriptionInfoData.latestSupportedVersion}.
    */
   latestSupportedVersion?: number | undefined;
@@ -444,6 +457,7 @@ export interface SubscriptionInfoDataInit {
    * Identifies the Kafka Streams instance, so all its stream threads send the same ID. It survives
    * a restart only if the topology has persistent stores and the state directory is kept.
    *
+   * Type uuid, versions 1+.
    * See {@linkcode SubscriptionInfoData.processId}.
    */
   processId?: string | undefined;
@@ -451,6 +465,7 @@ export interface SubscriptionInfoDataInit {
    * The tasks that the client ran as active before this rebalance, which the assignor prefers to
    * leave with it. `taskOffsetSums` replaces it from version 7.
    *
+   * Type []TaskId, versions 1-6.
    * See {@linkcode SubscriptionInfoData.prevTasks}.
    */
   prevTasks?: readonly SubscriptionInfoDataTaskIdInit[] | undefined;
@@ -458,6 +473,7 @@ export interface SubscriptionInfoDataInit {
    * The other tasks for which the client has local state, which makes it a good candidate to run
    * them. `taskOffsetSums` replaces it from version 7.
    *
+   * Type []TaskId, versions 1-6.
    * See {@linkcode SubscriptionInfoData.standbyTasks}.
    */
   standbyTasks?: readonly SubscriptionInfoDataTaskIdInit[] | undefined;
@@ -465,6 +481,7 @@ export interface SubscriptionInfoDataInit {
    * The `application.server` config as `host:port` in UTF-8, or empty if it is not set. Other
    * instances use it to route interactive queries.
    *
+   * Type bytes, versions 2+.
    * See {@linkcode SubscriptionInfoData.userEndPoint}.
    */
   userEndPoint?: Uint8Array | undefined;
@@ -473,6 +490,7 @@ export interface SubscriptionInfoDataInit {
    * (KIP-441). There is one entry for each subtopology in versions 7 to 9, and for each task from
    * version 10.
    *
+   * Type []TaskOffsetSum, versions 7+.
    * See {@linkcode SubscriptionInfoData.taskOffsetSums}.
    */
   taskOffsetSums?: readonly SubscriptionInfoDataTaskOffsetSumInit[] | undefined;
@@ -480,6 +498,7 @@ export interface SubscriptionInfoDataInit {
    * A counter that changes with each subscription, and wraps around. It makes the bytes differ, so
    * that the coordinator starts a rebalance when the member rejoins.
    *
+   * Type int8, versions 8+.
    * See {@linkcode SubscriptionInfoData.uniqueField}.
    */
   uniqueField?: number | undefined;
@@ -487,6 +506,7 @@ export interface SubscriptionInfoDataInit {
    * 0 normally, or 4 to request that all instances of the application shut down (KIP-671). These
    * are codes of the Streams assignor, and not values of `ErrorCode`.
    *
+   * Type int32, versions 9+.
    * See {@linkcode SubscriptionInfoData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -494,6 +514,7 @@ export interface SubscriptionInfoDataInit {
    * The instance's `client.tag.` configs. The assignor uses them to place standby tasks in other
    * racks or zones than the active task (KIP-708).
    *
+   * Type []ClientTag, versions 11+.
    * See {@linkcode SubscriptionInfoData.clientTags}.
    */
   clientTags?: readonly SubscriptionInfoDataClientTagInit[] | undefined;

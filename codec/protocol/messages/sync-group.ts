@@ -119,6 +119,7 @@ export interface SyncGroupRequestAssignmentInit {
   /**
    * The member that receives this assignment, as listed in `members` of the JoinGroup response.
    *
+   * Type string, versions 0+.
    * See {@linkcode SyncGroupRequestAssignment.memberId}.
    */
   memberId: string;
@@ -126,6 +127,7 @@ export interface SyncGroupRequestAssignmentInit {
    * The bytes that the coordinator stores and returns to that member. For a consumer, they are a
    * ConsumerProtocolAssignment, prefixed with its version as an int16.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode SyncGroupRequestAssignment.assignment}.
    */
   assignment: Uint8Array;
@@ -220,6 +222,7 @@ export interface SyncGroupRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode SyncGroupRequest.groupId}.
    */
   groupId: string;
@@ -227,6 +230,7 @@ export interface SyncGroupRequestInit {
    * The generation from the member's latest JoinGroup response. If the group has moved to another
    * generation, the request fails with ILLEGAL_GENERATION (22).
    *
+   * Type int32, versions 0+.
    * See {@linkcode SyncGroupRequest.generationId}.
    */
   generationId: number;
@@ -234,6 +238,7 @@ export interface SyncGroupRequestInit {
    * The ID that JoinGroup assigned to the member. If the coordinator has removed the member, for
    * example after a session timeout, the request fails with UNKNOWN_MEMBER_ID (25).
    *
+   * Type string, versions 0+.
    * See {@linkcode SyncGroupRequest.memberId}.
    */
   memberId: string;
@@ -241,6 +246,7 @@ export interface SyncGroupRequestInit {
    * The `group.instance.id` config of a static member, which keeps its assignment across restarts
    * (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 3+, nullable in 3+, default null.
    * See {@linkcode SyncGroupRequest.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
@@ -248,6 +254,7 @@ export interface SyncGroupRequestInit {
    * The protocol type from the JoinGroup response, or null to skip the check. One that differs from
    * the group's fails with INCONSISTENT_GROUP_PROTOCOL (23), as specified in KIP-559.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode SyncGroupRequest.protocolType}.
    */
   protocolType?: string | null | undefined;
@@ -255,6 +262,7 @@ export interface SyncGroupRequestInit {
    * The protocol that the JoinGroup response selected, or null to skip the check. One that differs
    * from the group's fails with INCONSISTENT_GROUP_PROTOCOL (23), as specified in KIP-559.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode SyncGroupRequest.protocolName}.
    */
   protocolName?: string | null | undefined;
@@ -262,6 +270,7 @@ export interface SyncGroupRequestInit {
    * The leader sends one entry for each member, including itself, and the other members send none.
    * A member that the leader omits receives an empty assignment.
    *
+   * Type []SyncGroupRequestAssignment, versions 0+.
    * See {@linkcode SyncGroupRequest.assignments}. Default: empty.
    */
   assignments?: readonly SyncGroupRequestAssignmentInit[] | undefined;
@@ -487,6 +496,7 @@ export interface SyncGroupResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 1+, ignorable.
    * See {@linkcode SyncGroupResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -495,6 +505,7 @@ export interface SyncGroupResponseInit {
    * UNKNOWN_MEMBER_ID (25), FENCED_INSTANCE_ID (82), and REBALANCE_IN_PROGRESS (27) if another
    * rebalance has begun.
    *
+   * Type int16, versions 0+.
    * See {@linkcode SyncGroupResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -502,6 +513,7 @@ export interface SyncGroupResponseInit {
    * The group's protocol type, such as `consumer`, which the client should check before it decodes
    * `assignment` (KIP-559). It can be null if there is an error.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode SyncGroupResponse.protocolType}.
    */
   protocolType?: string | null | undefined;
@@ -509,6 +521,7 @@ export interface SyncGroupResponseInit {
    * The protocol, or assignor, of this generation, which should match the one from JoinGroup
    * (KIP-559). It can be null if there is an error.
    *
+   * Type string, versions 5+, nullable in 5+, default null, ignorable.
    * See {@linkcode SyncGroupResponse.protocolName}.
    */
   protocolName?: string | null | undefined;
@@ -517,6 +530,7 @@ export interface SyncGroupResponseInit {
    * prefixed with its version as an int16. It is empty after an error or if the leader omitted the
    * member.
    *
+   * Type bytes, versions 0+.
    * See {@linkcode SyncGroupResponse.assignment}.
    */
   assignment: Uint8Array;

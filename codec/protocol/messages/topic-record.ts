@@ -117,6 +117,7 @@ export interface TopicRecordInit {
    * The topic's name, which is unique among existing topics and cannot change. Partition records
    * refer to the topic by `topicId` instead.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode TopicRecord.name}.
    */
   name: string;
@@ -124,6 +125,7 @@ export interface TopicRecordInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode TopicRecord.topicId}.
    */
   topicId: string;

@@ -101,6 +101,7 @@ export interface TransactionLogKeyInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 0.
    * See {@linkcode TransactionLogKey.transactionalId}.
    */
   transactionalId: string;

@@ -133,6 +133,7 @@ export interface TransactionLogValuePartitionsSchemaInit {
    * The name of a topic that was added to the transaction. It is `__consumer_offsets` if the
    * transaction commits a group's offsets.
    *
+   * Type string, versions 0+.
    * See {@linkcode TransactionLogValuePartitionsSchema.topic}.
    */
   topic: string;
@@ -140,6 +141,7 @@ export interface TransactionLogValuePartitionsSchemaInit {
    * The indexes of this topic's partitions that were added to the transaction, whether or not the
    * producer has written to them.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode TransactionLogValuePartitionsSchema.partitionIds}.
    */
   partitionIds: readonly number[];
@@ -275,6 +277,7 @@ export interface TransactionLogValueInit {
    * The producer ID that the transactional ID currently maps to. It stays the same across producer
    * restarts, until its epoch is exhausted.
    *
+   * Type int64, versions 0+.
    * See {@linkcode TransactionLogValue.producerId}.
    */
   producerId: bigint;
@@ -283,6 +286,7 @@ export interface TransactionLogValueInit {
    * `producerId` after an epoch overflow, and lets the coordinator recognize a retry with the old
    * ID (KIP-890).
    *
+   * Type int64, versions 1+, tag 0 in 1+, default -1.
    * See {@linkcode TransactionLogValue.previousProducerId}.
    */
   previousProducerId?: bigint | undefined;
@@ -290,6 +294,7 @@ export interface TransactionLogValueInit {
    * The producer ID that replaces `producerId` when the transaction being committed or aborted
    * completes, because the epoch is exhausted (KIP-890). It is otherwise -1.
    *
+   * Type int64, versions 1+, tag 1 in 1+, default -1.
    * See {@linkcode TransactionLogValue.nextProducerId}.
    */
   nextProducerId?: bigint | undefined;
@@ -298,12 +303,14 @@ export interface TransactionLogValueInit {
    * increases on InitProducerId and on a timeout, and with transaction version 2 after every
    * transaction.
    *
+   * Type int16, versions 0+.
    * See {@linkcode TransactionLogValue.producerEpoch}.
    */
   producerEpoch: number;
   /**
    * Reserved for the epoch that goes with `nextProducerId`. Kafka 4.3 does not set it, so it is -1.
    *
+   * Type int16, versions 1+, tag 3 in 1+, default -1.
    * See {@linkcode TransactionLogValue.nextProducerEpoch}.
    */
   nextProducerEpoch?: number | undefined;
@@ -311,6 +318,7 @@ export interface TransactionLogValueInit {
    * How long a transaction may stay open before the coordinator aborts it, in milliseconds. It
    * comes from the producer's `transaction.timeout.ms` config.
    *
+   * Type int32, versions 0+.
    * See {@linkcode TransactionLogValue.transactionTimeoutMs}.
    */
   transactionTimeoutMs: number;
@@ -318,6 +326,7 @@ export interface TransactionLogValueInit {
    * 0 Empty, 1 Ongoing, 2 PrepareCommit, 3 PrepareAbort, 4 CompleteCommit or 5 CompleteAbort. Once
    * 2 or 3 is stored, the outcome is final. 6 Dead and 7 PrepareEpochFence are used only in memory.
    *
+   * Type int8, versions 0+.
    * See {@linkcode TransactionLogValue.transactionStatus}.
    */
   transactionStatus: number;
@@ -325,6 +334,7 @@ export interface TransactionLogValueInit {
    * The partitions in the transaction, by topic, each of which must receive a commit or abort
    * marker. It is null in the Empty state, and empty once the transaction is complete.
    *
+   * Type []PartitionsSchema, versions 0+, nullable in 0+.
    * See {@linkcode TransactionLogValue.transactionPartitions}.
    */
   transactionPartitions: readonly TransactionLogValuePartitionsSchemaInit[] | null;
@@ -332,6 +342,7 @@ export interface TransactionLogValueInit {
    * When this state was last changed, in milliseconds since the Unix epoch.
    * `transactional.id.expiration.ms` counts from this time.
    *
+   * Type int64, versions 0+.
    * See {@linkcode TransactionLogValue.transactionLastUpdateTimestampMs}.
    */
   transactionLastUpdateTimestampMs: bigint;
@@ -339,6 +350,7 @@ export interface TransactionLogValueInit {
    * When the transaction's first partition was added, in milliseconds since the Unix epoch, or -1
    * if no transaction has started. `transactionTimeoutMs` counts from this time.
    *
+   * Type int64, versions 0+.
    * See {@linkcode TransactionLogValue.transactionStartTimestampMs}.
    */
   transactionStartTimestampMs: bigint;
@@ -346,6 +358,7 @@ export interface TransactionLogValueInit {
    * The transaction protocol that the producer used. 2 means that the epoch increases with each
    * commit or abort (KIP-890), and lower values mean that it does not.
    *
+   * Type int16, versions 1+, tag 2 in 1+, default 0.
    * See {@linkcode TransactionLogValue.clientTransactionVersion}.
    */
   clientTransactionVersion?: number | undefined;

@@ -157,6 +157,7 @@ export interface TxnOffsetCommitRequestPartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode TxnOffsetCommitRequestPartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -164,6 +165,7 @@ export interface TxnOffsetCommitRequestPartitionInit {
    * The offset of the next record to read, which is the last processed offset plus 1. The
    * coordinator does not check it against the partition's log.
    *
+   * Type int64, versions 0+.
    * See {@linkcode TxnOffsetCommitRequestPartition.committedOffset}.
    */
   committedOffset: bigint;
@@ -171,6 +173,7 @@ export interface TxnOffsetCommitRequestPartitionInit {
    * The leader epoch of the last record that was consumed, or -1 if unknown. A consumer that
    * resumes from this offset uses it to detect log truncation (KIP-320).
    *
+   * Type int32, versions 2+, default -1, ignorable.
    * See {@linkcode TxnOffsetCommitRequestPartition.committedLeaderEpoch}.
    */
   committedLeaderEpoch?: number | undefined;
@@ -179,6 +182,7 @@ export interface TxnOffsetCommitRequestPartitionInit {
    * string. Text longer than the broker's `offset.metadata.max.bytes` fails with
    * OFFSET_METADATA_TOO_LARGE (12).
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode TxnOffsetCommitRequestPartition.committedMetadata}. Default: "".
    */
   committedMetadata?: string | null | undefined;
@@ -227,6 +231,7 @@ export interface TxnOffsetCommitRequestTopicInit {
    * The topic that was consumed, which must exist and requires READ permission. From version 6,
    * `topicId` replaces it.
    *
+   * Type string, versions 0-5, ignorable, entity type topicName.
    * See {@linkcode TxnOffsetCommitRequestTopic.name}.
    */
   name?: string | undefined;
@@ -234,6 +239,7 @@ export interface TxnOffsetCommitRequestTopicInit {
    * The topic that was consumed, by the UUID that Metadata returns. It replaces `name`. An ID that
    * the broker does not know fails with UNKNOWN_TOPIC_ID (100).
    *
+   * Type uuid, versions 6+, ignorable.
    * See {@linkcode TxnOffsetCommitRequestTopic.topicId}.
    */
   topicId?: string | undefined;
@@ -241,6 +247,7 @@ export interface TxnOffsetCommitRequestTopicInit {
    * One new position for each partition. Until the transaction ends, OffsetFetch returns the
    * previous offset or, with `requireStable`, UNSTABLE_OFFSET_COMMIT (88).
    *
+   * Type []TxnOffsetCommitRequestPartition, versions 0+.
    * See {@linkcode TxnOffsetCommitRequestTopic.partitions}.
    */
   partitions: readonly TxnOffsetCommitRequestPartitionInit[];
@@ -350,6 +357,7 @@ export interface TxnOffsetCommitRequestInit {
    * The producer's `transactional.id` config, which identifies it across restarts and determines
    * its transaction coordinator.
    *
+   * Type string, versions 0+, entity type transactionalId.
    * See {@linkcode TxnOffsetCommitRequest.transactionalId}.
    */
   transactionalId: string;
@@ -357,6 +365,7 @@ export interface TxnOffsetCommitRequestInit {
    * The `group.id` of the consumer that read the transaction's input. The producer needs READ
    * permission on that group.
    *
+   * Type string, versions 0+, entity type groupId.
    * See {@linkcode TxnOffsetCommitRequest.groupId}.
    */
   groupId: string;
@@ -364,6 +373,7 @@ export interface TxnOffsetCommitRequestInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode TxnOffsetCommitRequest.producerId}.
    */
   producerId: bigint;
@@ -371,6 +381,7 @@ export interface TxnOffsetCommitRequestInit {
    * The epoch from InitProducerId or, with `transaction.version` 2, from the previous EndTxn
    * response. Brokers use it to fence earlier instances of the producer.
    *
+   * Type int16, versions 0+.
    * See {@linkcode TxnOffsetCommitRequest.producerEpoch}.
    */
   producerEpoch: number;
@@ -379,6 +390,7 @@ export interface TxnOffsetCommitRequestInit {
    * consumer that has lost its partitions. -1, with an empty `memberId` and a null
    * `groupInstanceId`, skips the check.
    *
+   * Type int32, versions 3+, default -1.
    * See {@linkcode TxnOffsetCommitRequest.generationIdOrMemberEpoch}.
    */
   generationIdOrMemberEpoch?: number | undefined;
@@ -386,6 +398,7 @@ export interface TxnOffsetCommitRequestInit {
    * The member ID of the consumer that read the records, or empty if it is not a group member. An
    * ID that is not in the group fails with UNKNOWN_MEMBER_ID (25).
    *
+   * Type string, versions 3+, default "".
    * See {@linkcode TxnOffsetCommitRequest.memberId}.
    */
   memberId?: string | undefined;
@@ -393,12 +406,14 @@ export interface TxnOffsetCommitRequestInit {
    * The `group.instance.id` config of the consumer whose offsets the producer commits, if it is a
    * static member (KIP-345). It is null for a dynamic member.
    *
+   * Type string, versions 3+, nullable in 3+, default null.
    * See {@linkcode TxnOffsetCommitRequest.groupInstanceId}.
    */
   groupInstanceId?: string | null | undefined;
   /**
    * The offsets to commit with the transaction, grouped by the topic that was consumed.
    *
+   * Type []TxnOffsetCommitRequestTopic, versions 0+.
    * See {@linkcode TxnOffsetCommitRequest.topics}.
    */
   topics: readonly TxnOffsetCommitRequestTopicInit[];
@@ -671,6 +686,7 @@ export interface TxnOffsetCommitResponsePartitionInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode TxnOffsetCommitResponsePartition.partitionIndex}.
    */
   partitionIndex: number;
@@ -679,6 +695,7 @@ export interface TxnOffsetCommitResponsePartitionInit {
    * ILLEGAL_GENERATION (22), UNKNOWN_MEMBER_ID (25), INVALID_PRODUCER_EPOCH (47),
    * FENCED_INSTANCE_ID (82) and, from version 6, STALE_MEMBER_EPOCH (113).
    *
+   * Type int16, versions 0+.
    * See {@linkcode TxnOffsetCommitResponsePartition.errorCode}.
    */
   errorCode?: number | undefined;
@@ -725,6 +742,7 @@ export interface TxnOffsetCommitResponseTopicInit {
   /**
    * The topic as it was named in the request. From version 6, `topicId` replaces it.
    *
+   * Type string, versions 0-5, ignorable, entity type topicName.
    * See {@linkcode TxnOffsetCommitResponseTopic.name}.
    */
   name?: string | undefined;
@@ -732,6 +750,7 @@ export interface TxnOffsetCommitResponseTopicInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 6+, ignorable.
    * See {@linkcode TxnOffsetCommitResponseTopic.topicId}.
    */
   topicId?: string | undefined;
@@ -739,6 +758,7 @@ export interface TxnOffsetCommitResponseTopicInit {
    * The outcome for each partition. An offset that was accepted stays pending until the transaction
    * commits.
    *
+   * Type []TxnOffsetCommitResponsePartition, versions 0+.
    * See {@linkcode TxnOffsetCommitResponseTopic.partitions}.
    */
   partitions: readonly TxnOffsetCommitResponsePartitionInit[];
@@ -794,6 +814,7 @@ export interface TxnOffsetCommitResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode TxnOffsetCommitResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -801,6 +822,7 @@ export interface TxnOffsetCommitResponseInit {
    * One entry for each topic in the request, including those that failed. The order can differ from
    * that of the request.
    *
+   * Type []TxnOffsetCommitResponseTopic, versions 0+.
    * See {@linkcode TxnOffsetCommitResponse.topics}.
    */
   topics: readonly TxnOffsetCommitResponseTopicInit[];

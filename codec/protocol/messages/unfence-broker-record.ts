@@ -119,6 +119,7 @@ export interface UnfenceBrokerRecordInit {
   /**
    * The node ID of the broker, which can now lead partitions and appears in Metadata responses.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode UnfenceBrokerRecord.id}.
    */
   id: number;
@@ -126,6 +127,7 @@ export interface UnfenceBrokerRecordInit {
    * The epoch of the registration that this record applies to. It must match the broker's current
    * RegisterBrokerRecord.
    *
+   * Type int64, versions 0+.
    * See {@linkcode UnfenceBrokerRecord.epoch}.
    */
   epoch: bigint;

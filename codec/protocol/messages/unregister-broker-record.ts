@@ -127,6 +127,7 @@ export interface UnregisterBrokerRecordInit {
   /**
    * The node ID of the broker to remove. Its replicas are not reassigned to other brokers.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode UnregisterBrokerRecord.brokerId}.
    */
   brokerId: number;
@@ -134,6 +135,7 @@ export interface UnregisterBrokerRecordInit {
    * The epoch of the registration that this record applies to. It must match the broker's current
    * RegisterBrokerRecord.
    *
+   * Type int64, versions 0+.
    * See {@linkcode UnregisterBrokerRecord.brokerEpoch}.
    */
   brokerEpoch: bigint;

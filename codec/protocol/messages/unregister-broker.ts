@@ -131,6 +131,7 @@ export interface UnregisterBrokerRequestInit {
    * The `node.id` of the broker to remove. The controller does not check that the broker has
    * stopped.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode UnregisterBrokerRequest.brokerId}.
    */
   brokerId: number;
@@ -269,6 +270,7 @@ export interface UnregisterBrokerResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UnregisterBrokerResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -276,6 +278,7 @@ export interface UnregisterBrokerResponseInit {
    * 0 if the broker was unregistered. Errors include BROKER_ID_NOT_REGISTERED (102),
    * CLUSTER_AUTHORIZATION_FAILED (31) and NOT_CONTROLLER (41).
    *
+   * Type int16, versions 0+.
    * See {@linkcode UnregisterBrokerResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -283,6 +286,7 @@ export interface UnregisterBrokerResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode UnregisterBrokerResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;

@@ -123,6 +123,7 @@ export interface UnregisterControllerRecordInit {
   /**
    * The node ID of the retired controller, as in its RegisterControllerRecord.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UnregisterControllerRecord.controllerId}.
    */
   controllerId: number;

@@ -138,6 +138,7 @@ export interface UnregisterControllerRequestInit {
    * The `node.id` config of the controller whose registration to remove. The ID of the active
    * controller fails with INVALID_REQUEST (42).
    *
+   * Type int32, versions 0+.
    * See {@linkcode UnregisterControllerRequest.controllerId}.
    */
   controllerId: number;
@@ -277,6 +278,7 @@ export interface UnregisterControllerResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UnregisterControllerResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -285,6 +287,7 @@ export interface UnregisterControllerResponseInit {
    * CONTROLLER_ID_NOT_REGISTERED (136), and UNSUPPORTED_VERSION (35) if `metadata.version` is older
    * than 4.4-IV2.
    *
+   * Type int16, versions 0+.
    * See {@linkcode UnregisterControllerResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -292,6 +295,7 @@ export interface UnregisterControllerResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode UnregisterControllerResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;

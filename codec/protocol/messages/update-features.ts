@@ -160,6 +160,7 @@ export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
    * Identifies the feature, such as `metadata.version`, `kraft.version`, `group.version` or
    * `transaction.version`.
    *
+   * Type string, versions 0+.
    * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.feature}.
    */
   feature: string;
@@ -167,6 +168,7 @@ export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
    * The level to finalize, which all registered brokers and controllers must support. 0 disables
    * the feature, which counts as a downgrade.
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.maxVersionLevel}.
    */
   maxVersionLevel: number;
@@ -174,6 +176,7 @@ export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
    * Set this to true to permit a level below the current one. From version 1, `upgradeType`
    * replaces this field, and the KRaft controller reads only that one.
    *
+   * Type bool, versions 0.
    * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.allowDowngrade}.
    */
   allowDowngrade?: boolean | undefined;
@@ -182,6 +185,7 @@ export interface UpdateFeaturesRequestFeatureUpdateKeyInit {
    * which Kafka does not implement for `metadata.version`. The wrong direction fails with
    * INVALID_UPDATE_VERSION (95).
    *
+   * Type int8, versions 1+, default 1.
    * See {@linkcode UpdateFeaturesRequestFeatureUpdateKey.upgradeType}.
    */
   upgradeType?: number | undefined;
@@ -241,6 +245,7 @@ export interface UpdateFeaturesRequestInit {
   /**
    * How long the client is prepared to wait, in milliseconds. The KRaft controller does not use it.
    *
+   * Type int32, versions 0+, default 60000.
    * See {@linkcode UpdateFeaturesRequest.timeoutMs}.
    */
   timeoutMs?: number | undefined;
@@ -248,12 +253,14 @@ export interface UpdateFeaturesRequestInit {
    * One entry for each feature to change. From Kafka 4.0, if any update is invalid, none is
    * applied.
    *
+   * Type []FeatureUpdateKey, versions 0+.
    * See {@linkcode UpdateFeaturesRequest.featureUpdates}.
    */
   featureUpdates: readonly UpdateFeaturesRequestFeatureUpdateKeyInit[];
   /**
    * Set this to true to check the updates and receive any error without changing a level.
    *
+   * Type bool, versions 1+, default false.
    * See {@linkcode UpdateFeaturesRequest.validateOnly}.
    */
   validateOnly?: boolean | undefined;
@@ -451,6 +458,7 @@ export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
   /**
    * The feature name from the request, by which the client matches this result.
    *
+   * Type string, versions 0+.
    * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.feature}.
    */
   feature: string;
@@ -458,6 +466,7 @@ export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
    * 0 if this feature was updated. Before Kafka 4.0, updates can fail separately, for example with
    * INVALID_UPDATE_VERSION (95).
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -465,6 +474,7 @@ export interface UpdateFeaturesResponseUpdatableFeatureResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode UpdateFeaturesResponseUpdatableFeatureResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -537,6 +547,7 @@ export interface UpdateFeaturesResponseInit {
    * responds at once and reads no more requests from the connection for this long, so the client
    * should wait (KIP-219). Brokers before Kafka 2.0 delayed the response instead.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateFeaturesResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -545,6 +556,7 @@ export interface UpdateFeaturesResponseInit {
    * (41). From Kafka 4.0, the failure of any one update, usually INVALID_UPDATE_VERSION (95), is
    * reported here too.
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateFeaturesResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -552,6 +564,7 @@ export interface UpdateFeaturesResponseInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode UpdateFeaturesResponse.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -559,6 +572,7 @@ export interface UpdateFeaturesResponseInit {
    * One entry for each requested feature. It can be empty if the top-level `errorCode` is not 0.
    * From version 2, that code is the only result.
    *
+   * Type []UpdatableFeatureResult, versions 0-1, ignorable.
    * See {@linkcode UpdateFeaturesResponse.results}.
    */
   results?: readonly UpdateFeaturesResponseUpdatableFeatureResultInit[] | undefined;

@@ -213,12 +213,14 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 0-4, ignorable, entity type topicName.
    * See {@linkcode UpdateMetadataRequestPartitionState.topicName}.
    */
   topicName?: string | undefined;
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateMetadataRequestPartitionState.partitionIndex}.
    */
   partitionIndex: number;
@@ -226,6 +228,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The epoch of the controller that last changed this partition's leader or ISR, which can be
    * older than that of the sender.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateMetadataRequestPartitionState.controllerEpoch}.
    */
   controllerEpoch: number;
@@ -233,6 +236,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The ID of the broker that leads the partition, or -1 if none does. -2 means that the topic is
    * being deleted, and removes the partition from the cache.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode UpdateMetadataRequestPartitionState.leader}.
    */
   leader: number;
@@ -240,6 +244,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * Increases when the controller changes the partition's leadership, so that stale metadata can be
    * recognized.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateMetadataRequestPartitionState.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -247,6 +252,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The broker IDs of the in-sync replicas, which the broker returns to clients as `isrNodes` in
    * Metadata.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode UpdateMetadataRequestPartitionState.isr}.
    */
   isr: readonly number[];
@@ -254,6 +260,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The version of the partition's state node in ZooKeeper, which increases with each change of
    * leader or ISR. Other messages call it the partition epoch.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateMetadataRequestPartitionState.zkVersion}.
    */
   zkVersion: number;
@@ -261,6 +268,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The IDs of all brokers that are assigned a replica, whether or not they are alive. The first is
    * the preferred leader.
    *
+   * Type []int32, versions 0+, entity type brokerId.
    * See {@linkcode UpdateMetadataRequestPartitionState.replicas}.
    */
   replicas: readonly number[];
@@ -268,6 +276,7 @@ export interface UpdateMetadataRequestPartitionStateInit {
    * The members of `replicas` that are unavailable because their broker or log directory is down
    * (KIP-112).
    *
+   * Type []int32, versions 4+, ignorable, entity type brokerId.
    * See {@linkcode UpdateMetadataRequestPartitionState.offlineReplicas}.
    */
   offlineReplicas?: readonly number[] | undefined;
@@ -316,6 +325,7 @@ export interface UpdateMetadataRequestTopicStateInit {
    * The name of the topic, which has at most 249 ASCII letters, digits, dots, underscores and
    * hyphens.
    *
+   * Type string, versions 5+, entity type topicName.
    * See {@linkcode UpdateMetadataRequestTopicState.topicName}.
    */
   topicName: string;
@@ -323,6 +333,7 @@ export interface UpdateMetadataRequestTopicStateInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 7+, ignorable.
    * See {@linkcode UpdateMetadataRequestTopicState.topicId}.
    */
   topicId?: string | undefined;
@@ -330,6 +341,7 @@ export interface UpdateMetadataRequestTopicStateInit {
    * One entry for each partition to add, replace or remove in the cache, whether or not the
    * receiving broker hosts it.
    *
+   * Type []UpdateMetadataPartitionState, versions 5+.
    * See {@linkcode UpdateMetadataRequestTopicState.partitionStates}.
    */
   partitionStates: readonly UpdateMetadataRequestPartitionStateInit[];
@@ -384,12 +396,14 @@ export interface UpdateMetadataRequestEndpointInit {
   /**
    * The TCP port that the node advertises.
    *
+   * Type int32, versions 1+.
    * See {@linkcode UpdateMetadataRequestEndpoint.port}.
    */
   port: number;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 1+.
    * See {@linkcode UpdateMetadataRequestEndpoint.host}.
    */
   host: string;
@@ -397,6 +411,7 @@ export interface UpdateMetadataRequestEndpointInit {
    * The name of the listener in `advertised.listeners`, such as INTERNAL (KIP-103). In older
    * versions, the name is that of the security protocol.
    *
+   * Type string, versions 3+, ignorable.
    * See {@linkcode UpdateMetadataRequestEndpoint.listener}.
    */
   listener?: string | undefined;
@@ -404,6 +419,7 @@ export interface UpdateMetadataRequestEndpointInit {
    * How connections to this listener are secured: 0 for PLAINTEXT, 1 for SSL, 2 for SASL_PLAINTEXT
    * and 3 for SASL_SSL.
    *
+   * Type int16, versions 1+.
    * See {@linkcode UpdateMetadataRequestEndpoint.securityProtocol}.
    */
   securityProtocol: number;
@@ -465,18 +481,21 @@ export interface UpdateMetadataRequestBrokerInit {
   /**
    * The broker's `broker.id` config, by which the leader and replica fields refer to it.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode UpdateMetadataRequestBroker.id}.
    */
   id: number;
   /**
    * The host name of the broker's PLAINTEXT listener. From version 1, `endpoints` replaces it.
    *
+   * Type string, versions 0, ignorable.
    * See {@linkcode UpdateMetadataRequestBroker.v0Host}.
    */
   v0Host?: string | undefined;
   /**
    * The TCP port of the broker's PLAINTEXT listener. From version 1, `endpoints` replaces it.
    *
+   * Type int32, versions 0, ignorable.
    * See {@linkcode UpdateMetadataRequestBroker.v0Port}.
    */
   v0Port?: number | undefined;
@@ -484,12 +503,14 @@ export interface UpdateMetadataRequestBrokerInit {
    * One address for each of the broker's advertised listeners. A Metadata response contains the one
    * for the listener that the client connected to.
    *
+   * Type []UpdateMetadataEndpoint, versions 1+, ignorable.
    * See {@linkcode UpdateMetadataRequestBroker.endpoints}.
    */
   endpoints?: readonly UpdateMetadataRequestEndpointInit[] | undefined;
   /**
    * The node's `broker.rack` config, or null if it is not set.
    *
+   * Type string, versions 2+, nullable in 0+, ignorable.
    * See {@linkcode UpdateMetadataRequestBroker.rack}.
    */
   rack?: string | null | undefined;
@@ -595,6 +616,7 @@ export interface UpdateMetadataRequestInit {
    * The node ID of the active controller, which the broker records as the destination for requests
    * that only the controller can handle.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode UpdateMetadataRequest.controllerId}.
    */
   controllerId: number;
@@ -602,6 +624,7 @@ export interface UpdateMetadataRequestInit {
    * True if the sender is a KRaft controller that manages ZooKeeper brokers during a migration
    * (KIP-866).
    *
+   * Type bool, versions 8+, default false.
    * See {@linkcode UpdateMetadataRequest.isKRaftController}.
    */
   isKRaftController?: boolean | undefined;
@@ -609,6 +632,7 @@ export interface UpdateMetadataRequestInit {
    * 0 for unknown, 1 for incremental, or 2 for full. After a full update from a KRaft controller
    * during a migration, the broker removes the topics that were not listed from its cache.
    *
+   * Type int8, versions 8+, tag 0 in 8+, default 0.
    * See {@linkcode UpdateMetadataRequest.type}.
    */
   type?: number | undefined;
@@ -616,6 +640,7 @@ export interface UpdateMetadataRequestInit {
    * Increases with each controller election. The broker rejects an epoch older than the latest that
    * it has seen with STALE_CONTROLLER_EPOCH (11).
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateMetadataRequest.controllerEpoch}.
    */
   controllerEpoch: number;
@@ -624,6 +649,7 @@ export interface UpdateMetadataRequestInit {
    * meant for the broker before it restarted fails with STALE_BROKER_EPOCH (77), as specified in
    * KIP-380.
    *
+   * Type int64, versions 5+, default -1, ignorable.
    * See {@linkcode UpdateMetadataRequest.brokerEpoch}.
    */
   brokerEpoch?: bigint | undefined;
@@ -631,6 +657,7 @@ export interface UpdateMetadataRequestInit {
    * The partition states as a flat list, in which each entry names its topic. Later versions use
    * `topicStates` instead.
    *
+   * Type []UpdateMetadataPartitionState, versions 0-4.
    * See {@linkcode UpdateMetadataRequest.ungroupedPartitionStates}.
    */
   ungroupedPartitionStates?: readonly UpdateMetadataRequestPartitionStateInit[] | undefined;
@@ -638,12 +665,14 @@ export interface UpdateMetadataRequestInit {
    * The partition states to cache, grouped by topic. It can be empty if only the set of brokers
    * changed.
    *
+   * Type []UpdateMetadataTopicState, versions 5+.
    * See {@linkcode UpdateMetadataRequest.topicStates}.
    */
   topicStates?: readonly UpdateMetadataRequestTopicStateInit[] | undefined;
   /**
    * All brokers that are currently alive. It replaces the receiver's previous list completely.
    *
+   * Type []UpdateMetadataBroker, versions 0+.
    * See {@linkcode UpdateMetadataRequest.liveBrokers}.
    */
   liveBrokers: readonly UpdateMetadataRequestBrokerInit[];
@@ -1098,6 +1127,7 @@ export interface UpdateMetadataResponseInit {
    * An error for the whole request, or 0. Errors include STALE_CONTROLLER_EPOCH (11),
    * CLUSTER_AUTHORIZATION_FAILED (31) and STALE_BROKER_EPOCH (77).
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateMetadataResponse.errorCode}.
    */
   errorCode?: number | undefined;

@@ -149,18 +149,21 @@ export interface UpdateRaftVoterRequestListenerInit {
   /**
    * The name of the listener in `controller.listener.names`, such as `CONTROLLER`.
    *
+   * Type string, versions 0+.
    * See {@linkcode UpdateRaftVoterRequestListener.name}.
    */
   name: string;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode UpdateRaftVoterRequestListener.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode UpdateRaftVoterRequestListener.port}.
    */
   port: number;
@@ -200,6 +203,7 @@ export interface UpdateRaftVoterRequestKRaftVersionFeatureInit {
    * The lowest `kraft.version` with which the voter can run, inclusive. Level 0 is the static
    * quorum.
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
@@ -207,6 +211,7 @@ export interface UpdateRaftVoterRequestKRaftVersionFeatureInit {
    * The highest `kraft.version` with which the voter can run, inclusive. Level 1 adds dynamic
    * changes of the voter set.
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateRaftVoterRequestKRaftVersionFeature.maxSupportedVersion}.
    */
   maxSupportedVersion: number;
@@ -294,6 +299,7 @@ export interface UpdateRaftVoterRequestInit {
    * Guards against reaching the wrong cluster: a different ID fails with INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+.
    * See {@linkcode UpdateRaftVoterRequest.clusterId}.
    */
   clusterId: string | null;
@@ -301,6 +307,7 @@ export interface UpdateRaftVoterRequestInit {
    * The quorum epoch that the voter knows. An older epoch than the receiver's fails with
    * FENCED_LEADER_EPOCH (74), and a newer one with UNKNOWN_LEADER_EPOCH (75).
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateRaftVoterRequest.currentLeaderEpoch}.
    */
   currentLeaderEpoch: number;
@@ -308,6 +315,7 @@ export interface UpdateRaftVoterRequestInit {
    * The `node.id` config of the sender. If it is not a voter, the request fails with
    * VOTER_NOT_FOUND (127).
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateRaftVoterRequest.voterId}.
    */
   voterId: number;
@@ -315,6 +323,7 @@ export interface UpdateRaftVoterRequestInit {
    * The `directory.id` of the sender's metadata log directory. From `kraft.version` 1, it must
    * match the one in the voter set.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode UpdateRaftVoterRequest.voterDirectoryId}.
    */
   voterDirectoryId: string;
@@ -322,6 +331,7 @@ export interface UpdateRaftVoterRequestInit {
    * All endpoints of the voter, which replace the recorded ones. They must include the listener
    * that is first in the leader's `controller.listener.names`.
    *
+   * Type []Listener, versions 0+.
    * See {@linkcode UpdateRaftVoterRequest.listeners}.
    */
   listeners: readonly UpdateRaftVoterRequestListenerInit[];
@@ -329,6 +339,7 @@ export interface UpdateRaftVoterRequestInit {
    * The range of `kraft.version` levels that the voter's software supports. If it excludes the
    * quorum's current level, the request fails with INVALID_REQUEST (42).
    *
+   * Type KRaftVersionFeature, versions 0+.
    * See {@linkcode UpdateRaftVoterRequest.kRaftVersionFeature}.
    */
   kRaftVersionFeature: UpdateRaftVoterRequestKRaftVersionFeatureInit;
@@ -542,12 +553,14 @@ export interface UpdateRaftVoterResponseCurrentLeaderInit {
    * The node ID of the quorum leader, or -1 if the responding node knows of none, as during an
    * election.
    *
+   * Type int32, versions 0+, default -1, entity type brokerId.
    * See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderId}.
    */
   leaderId?: number | undefined;
   /**
    * The quorum epoch of the responding node. A voter that has a lower epoch moves to this one.
    *
+   * Type int32, versions 0+, default -1.
    * See {@linkcode UpdateRaftVoterResponseCurrentLeader.leaderEpoch}.
    */
   leaderEpoch?: number | undefined;
@@ -555,12 +568,14 @@ export interface UpdateRaftVoterResponseCurrentLeaderInit {
    * The leader's host name or IP address for the listener that received the request. It is empty if
    * it is not known.
    *
+   * Type string, versions 0+.
    * See {@linkcode UpdateRaftVoterResponseCurrentLeader.host}.
    */
   host: string;
   /**
    * The leader's TCP port for that listener. It is meaningful only if `host` is not empty.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateRaftVoterResponseCurrentLeader.port}.
    */
   port: number;
@@ -620,6 +635,7 @@ export interface UpdateRaftVoterResponseInit {
   /**
    * A delay imposed by a quota, in milliseconds. Kafka does not throttle this API, so it is 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UpdateRaftVoterResponse.throttleTimeMs}.
    */
   throttleTimeMs?: number | undefined;
@@ -628,6 +644,7 @@ export interface UpdateRaftVoterResponseInit {
    * (74), VOTER_NOT_FOUND (127), and REQUEST_TIMED_OUT (7) while another voter change is in
    * progress.
    *
+   * Type int16, versions 0+.
    * See {@linkcode UpdateRaftVoterResponse.errorCode}.
    */
   errorCode?: number | undefined;
@@ -635,6 +652,7 @@ export interface UpdateRaftVoterResponseInit {
    * The quorum leader as the responding node knows it, so that a voter that reached the wrong node
    * can find the right one.
    *
+   * Type CurrentLeader, versions 0+, tag 0 in 0+.
    * See {@linkcode UpdateRaftVoterResponse.currentLeader}.
    */
   currentLeader?: UpdateRaftVoterResponseCurrentLeaderInit | undefined;

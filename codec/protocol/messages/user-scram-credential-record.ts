@@ -174,12 +174,14 @@ export interface UserScramCredentialRecordInit {
   /**
    * The user name that the client sends when it authenticates, without a `User:` prefix.
    *
+   * Type string, versions 0+.
    * See {@linkcode UserScramCredentialRecord.name}.
    */
   name: string;
   /**
    * 1 for SCRAM-SHA-256 or 2 for SCRAM-SHA-512. A user can have one credential for each.
    *
+   * Type int8, versions 0+.
    * See {@linkcode UserScramCredentialRecord.mechanism}.
    */
   mechanism: number;
@@ -187,6 +189,7 @@ export interface UserScramCredentialRecordInit {
    * The random bytes that were hashed with the password. The server sends them to the client during
    * authentication.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode UserScramCredentialRecord.salt}.
    */
   salt: Uint8Array;
@@ -194,6 +197,7 @@ export interface UserScramCredentialRecordInit {
    * The hash of the client key, which is derived from the salted password. The server verifies the
    * client's proof against it.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode UserScramCredentialRecord.storedKey}.
    */
   storedKey: Uint8Array;
@@ -201,6 +205,7 @@ export interface UserScramCredentialRecordInit {
    * The key, derived from the salted password, with which the server signs its final message to
    * prove that it has the credential.
    *
+   * Type bytes, versions 0+, secret.
    * See {@linkcode UserScramCredentialRecord.serverKey}.
    */
   serverKey: Uint8Array;
@@ -208,6 +213,7 @@ export interface UserScramCredentialRecordInit {
    * How many rounds of PBKDF2 turn the password into the salted password. Kafka accepts 4096 to
    * 16384.
    *
+   * Type int32, versions 0+.
    * See {@linkcode UserScramCredentialRecord.iterations}.
    */
   iterations: number;

@@ -188,6 +188,7 @@ export interface VoteRequestPartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode VoteRequestPartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -195,12 +196,14 @@ export interface VoteRequestPartitionDataInit {
    * The epoch that the sender wants to lead or, in a pre-vote, its current epoch, which it has not
    * increased yet. A receiver with a higher epoch returns FENCED_LEADER_EPOCH (74).
    *
+   * Type int32, versions 0+.
    * See {@linkcode VoteRequestPartitionData.replicaEpoch}.
    */
   replicaEpoch: number;
   /**
    * The `node.id` of the controller that wants to become the leader, which is the sender.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode VoteRequestPartitionData.replicaId}.
    */
   replicaId: number;
@@ -208,6 +211,7 @@ export interface VoteRequestPartitionDataInit {
    * The ID of the sender's metadata log directory. Together with `replicaId`, it identifies whom
    * the vote is for (KIP-853).
    *
+   * Type uuid, versions 1+, ignorable.
    * See {@linkcode VoteRequestPartitionData.replicaDirectoryId}.
    */
   replicaDirectoryId?: string | undefined;
@@ -216,6 +220,7 @@ export interface VoteRequestPartitionDataInit {
    * if it is not known. A mismatch, as after a disk was replaced, fails with INVALID_VOTER_KEY
    * (125).
    *
+   * Type uuid, versions 1+, ignorable.
    * See {@linkcode VoteRequestPartitionData.voterDirectoryId}.
    */
   voterDirectoryId?: string | undefined;
@@ -223,6 +228,7 @@ export interface VoteRequestPartitionDataInit {
    * The leader epoch of the last batch in the sender's log. The receiver compares this first, and
    * then `lastOffset`, and rejects a sender whose log is behind its own.
    *
+   * Type int32, versions 0+.
    * See {@linkcode VoteRequestPartitionData.lastOffsetEpoch}.
    */
   lastOffsetEpoch: number;
@@ -230,6 +236,7 @@ export interface VoteRequestPartitionDataInit {
    * The end offset of the sender's log, which is one more than the offset of its last record. It
    * decides which log is more recent if both end in the same epoch.
    *
+   * Type int64, versions 0+.
    * See {@linkcode VoteRequestPartitionData.lastOffset}.
    */
   lastOffset: bigint;
@@ -237,6 +244,7 @@ export interface VoteRequestPartitionDataInit {
    * Whether the sender is only checking that it could win (KIP-996). The receiver does not store
    * such a vote, and can grant it to several nodes in one epoch.
    *
+   * Type bool, versions 2+.
    * See {@linkcode VoteRequestPartitionData.preVote}.
    */
   preVote?: boolean | undefined;
@@ -271,12 +279,14 @@ export interface VoteRequestTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode VoteRequestTopicData.topicName}.
    */
   topicName: string;
   /**
    * Must have exactly one entry, because the metadata log has only one partition.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode VoteRequestTopicData.partitions}.
    */
   partitions: readonly VoteRequestPartitionDataInit[];
@@ -338,6 +348,7 @@ export interface VoteRequestInit {
    * The ID of the sender's cluster. A node of another cluster returns INCONSISTENT_CLUSTER_ID
    * (104). Null skips the check.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode VoteRequest.clusterId}.
    */
   clusterId?: string | null | undefined;
@@ -345,12 +356,14 @@ export interface VoteRequestInit {
    * The node ID that the sender expects the receiver to have, or -1 to skip the check. Any other
    * node returns INVALID_VOTER_KEY (125).
    *
+   * Type int32, versions 1+, default -1, ignorable, entity type brokerId.
    * See {@linkcode VoteRequest.voterId}.
    */
   voterId?: number | undefined;
   /**
    * Must have exactly one entry, for the metadata log, which is the only log that KRaft replicates.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode VoteRequest.topics}.
    */
   topics: readonly VoteRequestTopicDataInit[];
@@ -595,6 +608,7 @@ export interface VoteResponsePartitionDataInit {
   /**
    * The partition of the metadata log, which is always 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode VoteResponsePartitionData.partitionIndex}.
    */
   partitionIndex: number;
@@ -603,6 +617,7 @@ export interface VoteResponsePartitionDataInit {
    * FENCED_LEADER_EPOCH (74), INVALID_VOTER_KEY (125), and INVALID_REQUEST (42) for an impossible
    * epoch or offset.
    *
+   * Type int16, versions 0+.
    * See {@linkcode VoteResponsePartitionData.errorCode}.
    */
   errorCode?: number | undefined;
@@ -610,6 +625,7 @@ export interface VoteResponsePartitionDataInit {
    * The node ID of the leader that the responding node knows for `leaderEpoch`, or -1 if it knows
    * of none.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode VoteResponsePartitionData.leaderId}.
    */
   leaderId: number;
@@ -617,6 +633,7 @@ export interface VoteResponsePartitionDataInit {
    * The responding node's current epoch. If it is higher than the epoch in the request, the sender
    * moves to it.
    *
+   * Type int32, versions 0+.
    * See {@linkcode VoteResponsePartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -625,6 +642,7 @@ export interface VoteResponsePartitionDataInit {
    * voter follows a working leader or, except in a pre-vote, has voted for another node in this
    * epoch.
    *
+   * Type bool, versions 0+.
    * See {@linkcode VoteResponsePartitionData.voteGranted}.
    */
   voteGranted: boolean;
@@ -659,12 +677,14 @@ export interface VoteResponseTopicDataInit {
   /**
    * The topic name of the metadata log, which is `__cluster_metadata`.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode VoteResponseTopicData.topicName}.
    */
   topicName: string;
   /**
    * A single entry, with the result for the only partition of the metadata log.
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode VoteResponseTopicData.partitions}.
    */
   partitions: readonly VoteResponsePartitionDataInit[];
@@ -711,6 +731,7 @@ export interface VoteResponseNodeEndpointInit {
   /**
    * The node that this address belongs to, which is the one in `leaderId`.
    *
+   * Type int32, versions 1+, entity type brokerId.
    * See {@linkcode VoteResponseNodeEndpoint.nodeId}.
    */
   nodeId: number;
@@ -718,6 +739,7 @@ export interface VoteResponseNodeEndpointInit {
    * The leader's host name or IP address, for the listener with the same name as the one that
    * received the request.
    *
+   * Type string, versions 1+.
    * See {@linkcode VoteResponseNodeEndpoint.host}.
    */
   host: string;
@@ -725,6 +747,7 @@ export interface VoteResponseNodeEndpointInit {
    * The leader's TCP port, for the listener with the same name as the one that received the
    * request.
    *
+   * Type uint16, versions 1+.
    * See {@linkcode VoteResponseNodeEndpoint.port}.
    */
   port: number;
@@ -786,12 +809,14 @@ export interface VoteResponseInit {
    * CLUSTER_AUTHORIZATION_FAILED (31), or INVALID_REQUEST (42) if the request does not name exactly
    * the metadata partition.
    *
+   * Type int16, versions 0+.
    * See {@linkcode VoteResponse.errorCode}.
    */
   errorCode?: number | undefined;
   /**
    * A single entry, for the metadata log. It is empty if the top-level `errorCode` is not 0.
    *
+   * Type []TopicData, versions 0+.
    * See {@linkcode VoteResponse.topics}.
    */
   topics: readonly VoteResponseTopicDataInit[];
@@ -799,6 +824,7 @@ export interface VoteResponseInit {
    * The address of the leader that `leaderId` names, so that the sender can fetch from it
    * (KIP-853). It is empty if the leader or its address is not known.
    *
+   * Type []NodeEndpoint, versions 1+, tag 0 in 1+.
    * See {@linkcode VoteResponse.nodeEndpoints}.
    */
   nodeEndpoints?: readonly VoteResponseNodeEndpointInit[] | undefined;

@@ -123,18 +123,21 @@ export interface VotersRecordEndpointInit {
    * The listener's name in `controller.listener.names`, such as `CONTROLLER`. A node connects to
    * the endpoint that has the name of its own first controller listener.
    *
+   * Type string, versions 0+.
    * See {@linkcode VotersRecordEndpoint.name}.
    */
   name: string;
   /**
    * The host name or IP address that the node advertises.
    *
+   * Type string, versions 0+.
    * See {@linkcode VotersRecordEndpoint.host}.
    */
   host: string;
   /**
    * The TCP port that the node advertises.
    *
+   * Type uint16, versions 0+.
    * See {@linkcode VotersRecordEndpoint.port}.
    */
   port: number;
@@ -174,6 +177,7 @@ export interface VotersRecordKRaftVersionFeatureInit {
    * The lowest level of `kraft.version` that the voter can run, inclusive. Level 0 is a static
    * quorum.
    *
+   * Type int16, versions 0+.
    * See {@linkcode VotersRecordKRaftVersionFeature.minSupportedVersion}.
    */
   minSupportedVersion: number;
@@ -181,6 +185,7 @@ export interface VotersRecordKRaftVersionFeatureInit {
    * The highest level of `kraft.version` that the voter can run, inclusive. Level 1 allows voters
    * to be added and removed.
    *
+   * Type int16, versions 0+.
    * See {@linkcode VotersRecordKRaftVersionFeature.maxSupportedVersion}.
    */
   maxSupportedVersion: number;
@@ -234,6 +239,7 @@ export interface VotersRecordVoterInit {
   /**
    * The controller's `node.id` config, which is unique within the set.
    *
+   * Type int32, versions 0+, entity type brokerId.
    * See {@linkcode VotersRecordVoter.voterId}.
    */
   voterId: number;
@@ -241,6 +247,7 @@ export interface VotersRecordVoterInit {
    * The `directory.id` in the `meta.properties` file of the voter's metadata log directory. A
    * controller with a newly formatted disk has a new ID, so it is not the same voter.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode VotersRecordVoter.voterDirectoryId}.
    */
   voterDirectoryId: string;
@@ -248,6 +255,7 @@ export interface VotersRecordVoterInit {
    * The addresses at which other nodes send Raft requests to this voter, one for each controller
    * listener.
    *
+   * Type []Endpoint, versions 0+.
    * See {@linkcode VotersRecordVoter.endpoints}.
    */
   endpoints: readonly VotersRecordEndpointInit[];
@@ -255,6 +263,7 @@ export interface VotersRecordVoterInit {
    * The levels of `kraft.version` that this voter can run. The leader upgrades the feature only to
    * a level that all voters support.
    *
+   * Type KRaftVersionFeature, versions 0+.
    * See {@linkcode VotersRecordVoter.kRaftVersionFeature}.
    */
   kRaftVersionFeature: VotersRecordKRaftVersionFeatureInit;
@@ -308,6 +317,7 @@ export interface VotersRecordInit {
    * The version of this record's schema. It comes first, so that a reader can determine how to
    * decode the remaining fields.
    *
+   * Type int16, versions 0+.
    * See {@linkcode VotersRecord.version}.
    */
   version: number;
@@ -315,6 +325,7 @@ export interface VotersRecordInit {
    * The whole new set of voters, which replaces the previous set. Elections and commits need a
    * majority of it.
    *
+   * Type []Voter, versions 0+.
    * See {@linkcode VotersRecord.voters}.
    */
   voters: readonly VotersRecordVoterInit[];

@@ -163,12 +163,14 @@ export interface WriteShareGroupStateRequestStateBatchInit {
    * The offset at which this range of records with the same state and delivery count starts,
    * inclusive.
    *
+   * Type int64, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestStateBatch.firstOffset}.
    */
   firstOffset: bigint;
   /**
    * The offset at which the range ends, inclusive. It equals `firstOffset` for a single record.
    *
+   * Type int64, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestStateBatch.lastOffset}.
    */
   lastOffset: bigint;
@@ -177,6 +179,7 @@ export interface WriteShareGroupStateRequestStateBatchInit {
    * archived to a dead-letter queue (KIP-1191), and 4 if they are archived and will not be
    * delivered again. The acquired state, 1, is not stored.
    *
+   * Type int8, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryState}.
    */
   deliveryState: number;
@@ -184,6 +187,7 @@ export interface WriteShareGroupStateRequestStateBatchInit {
    * How many delivery attempts have been made for these records. The leader archives a record that
    * reaches `group.share.delivery.count.limit`, or the group's own limit, without being accepted.
    *
+   * Type int16, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestStateBatch.deliveryCount}.
    */
   deliveryCount: number;
@@ -257,6 +261,7 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestPartitionData.partition}.
    */
   partition: number;
@@ -264,6 +269,7 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
    * The epoch that ReadShareGroupState returned. If the state has since been initialized with a
    * higher one, the write fails with FENCED_STATE_EPOCH (124). -1 skips the check.
    *
+   * Type int32, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestPartitionData.stateEpoch}.
    */
   stateEpoch: number;
@@ -271,6 +277,7 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
    * The sender's leader epoch for the partition. If the coordinator has seen a higher one, the
    * write fails with FENCED_LEADER_EPOCH (74). -1 skips the check.
    *
+   * Type int32, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestPartitionData.leaderEpoch}.
    */
   leaderEpoch: number;
@@ -278,6 +285,7 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
    * The new share-partition start offset, or -1 to keep the stored one. The coordinator discards
    * the state of records before it.
    *
+   * Type int64, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestPartitionData.startOffset}.
    */
   startOffset: bigint;
@@ -285,6 +293,7 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
    * How many offsets from the start offset on are already acknowledged or archived, or -1 if that
    * is not known. It is subtracted when the group's lag is computed (KIP-1226).
    *
+   * Type int32, versions 1+, default -1, ignorable.
    * See {@linkcode WriteShareGroupStateRequestPartitionData.deliveryCompleteCount}.
    */
   deliveryCompleteCount?: number | undefined;
@@ -292,6 +301,7 @@ export interface WriteShareGroupStateRequestPartitionDataInit {
    * The ranges of records whose state changed, which the coordinator merges with the stored ranges.
    * Other records keep their state.
    *
+   * Type []StateBatch, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestPartitionData.stateBatches}.
    */
   stateBatches: readonly WriteShareGroupStateRequestStateBatchInit[];
@@ -331,6 +341,7 @@ export interface WriteShareGroupStateRequestWriteStateDataInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestWriteStateData.topicId}.
    */
   topicId: string;
@@ -338,6 +349,7 @@ export interface WriteShareGroupStateRequestWriteStateDataInit {
    * The partitions of this topic whose state changed. One whose state has not been initialized
    * fails with INVALID_REQUEST (42).
    *
+   * Type []PartitionData, versions 0+.
    * See {@linkcode WriteShareGroupStateRequestWriteStateData.partitions}.
    */
   partitions: readonly WriteShareGroupStateRequestPartitionDataInit[];
@@ -389,6 +401,7 @@ export interface WriteShareGroupStateRequestInit {
   /**
    * The name that the group's members share, which is their `group.id` config.
    *
+   * Type string, versions 0+.
    * See {@linkcode WriteShareGroupStateRequest.groupId}.
    */
   groupId: string;
@@ -396,6 +409,7 @@ export interface WriteShareGroupStateRequestInit {
    * The changes to store, grouped by topic ID. The receiver must be the share coordinator of each
    * partition.
    *
+   * Type []WriteStateData, versions 0+.
    * See {@linkcode WriteShareGroupStateRequest.topics}.
    */
   topics: readonly WriteShareGroupStateRequestWriteStateDataInit[];
@@ -684,6 +698,7 @@ export interface WriteShareGroupStateResponsePartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode WriteShareGroupStateResponsePartitionResult.partition}.
    */
   partition: number;
@@ -691,6 +706,7 @@ export interface WriteShareGroupStateResponsePartitionResultInit {
    * 0 if the change was stored. Errors include UNKNOWN_TOPIC_OR_PARTITION (3), NOT_COORDINATOR
    * (16), FENCED_LEADER_EPOCH (74) and FENCED_STATE_EPOCH (124).
    *
+   * Type int16, versions 0+.
    * See {@linkcode WriteShareGroupStateResponsePartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -698,6 +714,7 @@ export interface WriteShareGroupStateResponsePartitionResultInit {
    * Details of the error, for people to read. It can be null or empty even if there is an error,
    * and its wording is not stable, so branch on the error code.
    *
+   * Type string, versions 0+, nullable in 0+, default null.
    * See {@linkcode WriteShareGroupStateResponsePartitionResult.errorMessage}.
    */
   errorMessage?: string | null | undefined;
@@ -736,12 +753,14 @@ export interface WriteShareGroupStateResponseWriteStateResultInit {
    * The UUID that the controller assigned to the topic (KIP-516). A topic that is deleted and
    * created again has the same name but a new ID.
    *
+   * Type uuid, versions 0+.
    * See {@linkcode WriteShareGroupStateResponseWriteStateResult.topicId}.
    */
   topicId: string;
   /**
    * One entry for each requested partition of this topic, including those that failed.
    *
+   * Type []PartitionResult, versions 0+.
    * See {@linkcode WriteShareGroupStateResponseWriteStateResult.partitions}.
    */
   partitions: readonly WriteShareGroupStateResponsePartitionResultInit[];
@@ -786,6 +805,7 @@ export interface WriteShareGroupStateResponseInit {
    * The outcome for each requested topic. It is empty if the request had an empty group ID, no
    * topics, or a topic without partitions.
    *
+   * Type []WriteStateResult, versions 0+.
    * See {@linkcode WriteShareGroupStateResponse.results}.
    */
   results: readonly WriteShareGroupStateResponseWriteStateResultInit[];

@@ -139,6 +139,7 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerTopicInit {
    * A topic that is part of the transaction. A marker in `__consumer_offsets` also applies or
    * discards the offsets from TxnOffsetCommit.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.name}.
    */
   name: string;
@@ -146,6 +147,7 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerTopicInit {
    * The numbers of the partitions that each receive one marker, as a control batch that takes up
    * one offset.
    *
+   * Type []int32, versions 0+.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarkerTopic.partitionIndexes}.
    */
   partitionIndexes: readonly number[];
@@ -222,6 +224,7 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
    * The producer whose open transaction the marker ends. A producer has at most one open
    * transaction in a partition.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerId}.
    */
   producerId: bigint;
@@ -230,6 +233,7 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
    * producer fails with INVALID_PRODUCER_EPOCH (47), and a newer one fences further writes with the
    * old epoch.
    *
+   * Type int16, versions 0+.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.producerEpoch}.
    */
   producerEpoch: number;
@@ -237,12 +241,14 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
    * True writes a commit marker. False writes an abort marker, so that READ_COMMITTED consumers
    * skip the transaction's records.
    *
+   * Type bool, versions 0+.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionResult}.
    */
   transactionResult: boolean;
   /**
    * The partitions of the transaction that the receiving broker leads, grouped by topic.
    *
+   * Type []WritableTxnMarkerTopic, versions 0+.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.topics}.
    */
   topics: readonly WriteTxnMarkersRequestWritableTxnMarkerTopicInit[];
@@ -250,6 +256,7 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
    * The leader epoch of the coordinator's partition of `__transaction_state`. One that is older
    * than in the producer's previous marker fails with TRANSACTION_COORDINATOR_FENCED (52).
    *
+   * Type int32, versions 0+.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.coordinatorEpoch}.
    */
   coordinatorEpoch: number;
@@ -258,6 +265,7 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerInit {
    * than the open transaction, so that a delayed marker cannot end a later one (KIP-1228). With 0
    * or 1, an equal epoch is accepted.
    *
+   * Type int8, versions 2+, default 0, ignorable.
    * See {@linkcode WriteTxnMarkersRequestWritableTxnMarker.transactionVersion}.
    */
   transactionVersion?: number | undefined;
@@ -302,6 +310,7 @@ export interface WriteTxnMarkersRequestInit {
    * One entry for each transaction to complete on the receiving broker. A request can combine those
    * of many producers.
    *
+   * Type []WritableTxnMarker, versions 0+.
    * See {@linkcode WriteTxnMarkersRequest.markers}.
    */
   markers: readonly WriteTxnMarkersRequestWritableTxnMarkerInit[];
@@ -537,6 +546,7 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit {
   /**
    * The number of the partition within its topic, counted from 0.
    *
+   * Type int32, versions 0+.
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.partitionIndex}.
    */
   partitionIndex: number;
@@ -545,6 +555,7 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit {
    * NOT_ENOUGH_REPLICAS (19) are retried. After INVALID_PRODUCER_EPOCH (47) or
    * TRANSACTION_COORDINATOR_FENCED (52), the coordinator stops.
    *
+   * Type int16, versions 0+.
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerPartitionResult.errorCode}.
    */
   errorCode?: number | undefined;
@@ -584,6 +595,7 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit {
    * The topic as it was named in the request. Match results to the request by this name, and not by
    * position.
    *
+   * Type string, versions 0+, entity type topicName.
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.name}.
    */
   name: string;
@@ -591,6 +603,7 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit {
    * The outcome for each partition of this topic. A marker can be written in some partitions and
    * fail in others.
    *
+   * Type []WritableTxnMarkerPartitionResult, versions 0+.
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerTopicResult.partitions}.
    */
   partitions: readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResultInit[];
@@ -629,12 +642,14 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerResultInit {
    * The number that InitProducerId assigned to the producer. Partitions track sequence numbers and
    * open transactions by it.
    *
+   * Type int64, versions 0+, entity type producerId.
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.producerId}.
    */
   producerId: bigint;
   /**
    * The outcome of this producer's marker in each of its partitions, grouped by topic.
    *
+   * Type []WritableTxnMarkerTopicResult, versions 0+.
    * See {@linkcode WriteTxnMarkersResponseWritableTxnMarkerResult.topics}.
    */
   topics: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResultInit[];
@@ -675,6 +690,7 @@ export interface WriteTxnMarkersResponseInit {
   /**
    * One entry for each producer ID in the request, in no particular order.
    *
+   * Type []WritableTxnMarkerResult, versions 0+.
    * See {@linkcode WriteTxnMarkersResponse.markers}.
    */
   markers: readonly WriteTxnMarkersResponseWritableTxnMarkerResultInit[];

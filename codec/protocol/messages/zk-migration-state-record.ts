@@ -118,6 +118,7 @@ export interface ZkMigrationStateRecordInit {
    * 0 for a cluster that was created in KRaft mode. A migration passes through 2 (waiting for the
    * metadata to be copied), 1 (writing to both KRaft and ZooKeeper) and 3 (finished).
    *
+   * Type int8, versions 0+.
    * See {@linkcode ZkMigrationStateRecord.zkMigrationState}.
    */
   zkMigrationState: number;

@@ -110,7 +110,10 @@ export interface AllTagsIn3 {
 
 /** The input for encoding AllTagsIn3. Omitted fields get their default value. */
 export interface AllTagsIn3Init {
-  /** See {@linkcode AllTagsIn3.x}. */
+  /**
+   * Type int16, versions 0+.
+   * See {@linkcode AllTagsIn3.x}.
+   */
   x: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -130,7 +133,10 @@ export interface AllTagsIn4 {
 
 /** The input for encoding AllTagsIn4. Omitted fields get their default value. */
 export interface AllTagsIn4Init {
-  /** See {@linkcode AllTagsIn4.x}. */
+  /**
+   * Type int16, versions 0+.
+   * See {@linkcode AllTagsIn4.x}.
+   */
   x: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -150,7 +156,10 @@ export interface AllTagsIn7 {
 
 /** The input for encoding AllTagsIn7. Omitted fields get their default value. */
 export interface AllTagsIn7Init {
-  /** See {@linkcode AllTagsIn7.x}. */
+  /**
+   * Type int16, versions 0+.
+   * See {@linkcode AllTagsIn7.x}.
+   */
   x: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -238,29 +247,65 @@ export interface AllTags {
 
 /** The input for encoding AllTags. Omitted fields get their default value. */
 export interface AllTagsInit {
-  /** See {@linkcode AllTags.a}. */
+  /**
+   * Type int8, versions 0+.
+   * See {@linkcode AllTags.a}.
+   */
   a: number;
-  /** See {@linkcode AllTags.t0}. */
+  /**
+   * Type string, versions 0+, nullable in 0+, tag 0 in 0+, default null.
+   * See {@linkcode AllTags.t0}.
+   */
   t0?: string | null | undefined;
-  /** See {@linkcode AllTags.t1}. */
+  /**
+   * Type int32, versions 0+, tag 1 in 0+, default -1.
+   * See {@linkcode AllTags.t1}.
+   */
   t1?: number | undefined;
-  /** See {@linkcode AllTags.t2}. */
+  /**
+   * Type []int32, versions 1+, tag 2 in 1+.
+   * See {@linkcode AllTags.t2}.
+   */
   t2?: readonly number[] | undefined;
-  /** See {@linkcode AllTags.t3}. */
+  /**
+   * Type In3, versions 0+, nullable in 0+, tag 3 in 0+, default null.
+   * See {@linkcode AllTags.t3}.
+   */
   t3?: AllTagsIn3Init | null | undefined;
-  /** See {@linkcode AllTags.t4}. */
+  /**
+   * Type In4, versions 0+, tag 4 in 0+.
+   * See {@linkcode AllTags.t4}.
+   */
   t4?: AllTagsIn4Init | undefined;
-  /** See {@linkcode AllTags.t5}. */
+  /**
+   * Type string, versions 0+, nullable in 0+, tag 5 in 0+.
+   * See {@linkcode AllTags.t5}.
+   */
   t5?: string | null | undefined;
-  /** See {@linkcode AllTags.t6}. */
+  /**
+   * Type bool, versions 0+, tag 6 in 0+, default true.
+   * See {@linkcode AllTags.t6}.
+   */
   t6?: boolean | undefined;
-  /** See {@linkcode AllTags.t7}. */
+  /**
+   * Type In7, versions 0+, nullable in 0+, tag 7 in 0+.
+   * See {@linkcode AllTags.t7}.
+   */
   t7?: AllTagsIn7Init | null | undefined;
-  /** See {@linkcode AllTags.t8}. */
+  /**
+   * Type float64, versions 0+, tag 8 in 0+.
+   * See {@linkcode AllTags.t8}.
+   */
   t8?: number | undefined;
-  /** See {@linkcode AllTags.t9}. */
+  /**
+   * Type bytes, versions 0+, nullable in 0+, tag 9 in 0+.
+   * See {@linkcode AllTags.t9}.
+   */
   t9?: Uint8Array | null | undefined;
-  /** See {@linkcode AllTags.t10}. */
+  /**
+   * Type uuid, versions 0+, tag 10 in 0+.
+   * See {@linkcode AllTags.t10}.
+   */
   t10?: string | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

@@ -116,7 +116,10 @@ export interface KitchenInner {
 
 /** The input for encoding KitchenInner. Omitted fields get their default value. */
 export interface KitchenInnerInit {
-  /** See {@linkcode KitchenInner.x}. */
+  /**
+   * Type int16, versions 0+.
+   * See {@linkcode KitchenInner.x}.
+   */
   x: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -136,7 +139,10 @@ export interface KitchenInner2 {
 
 /** The input for encoding KitchenInner2. Omitted fields get their default value. */
 export interface KitchenInner2Init {
-  /** See {@linkcode KitchenInner2.y}. */
+  /**
+   * Type int16, versions 0+.
+   * See {@linkcode KitchenInner2.y}.
+   */
   y: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -272,45 +278,105 @@ export interface Kitchen {
 
 /** The input for encoding Kitchen. Omitted fields get their default value. */
 export interface KitchenInit {
-  /** See {@linkcode Kitchen.flag}. */
+  /**
+   * Type bool, versions 0+.
+   * See {@linkcode Kitchen.flag}.
+   */
   flag: boolean;
-  /** See {@linkcode Kitchen.i8}. */
+  /**
+   * Type int8, versions 0+.
+   * See {@linkcode Kitchen.i8}.
+   */
   i8: number;
-  /** See {@linkcode Kitchen.i16}. */
+  /**
+   * Type int16, versions 0+.
+   * See {@linkcode Kitchen.i16}.
+   */
   i16: number;
-  /** See {@linkcode Kitchen.u16}. */
+  /**
+   * Type uint16, versions 0+.
+   * See {@linkcode Kitchen.u16}.
+   */
   u16: number;
-  /** See {@linkcode Kitchen.i32}. */
+  /**
+   * Type int32, versions 0+.
+   * See {@linkcode Kitchen.i32}.
+   */
   i32: number;
-  /** See {@linkcode Kitchen.u32}. */
+  /**
+   * Type uint32, versions 0+.
+   * See {@linkcode Kitchen.u32}.
+   */
   u32: number;
-  /** See {@linkcode Kitchen.i64}. */
+  /**
+   * Type int64, versions 0+.
+   * See {@linkcode Kitchen.i64}.
+   */
   i64: bigint;
-  /** See {@linkcode Kitchen.f64}. */
+  /**
+   * Type float64, versions 0+.
+   * See {@linkcode Kitchen.f64}.
+   */
   f64: number;
-  /** See {@linkcode Kitchen.id}. */
+  /**
+   * Type uuid, versions 0+.
+   * See {@linkcode Kitchen.id}.
+   */
   id: string;
-  /** See {@linkcode Kitchen.s}. */
+  /**
+   * Type string, versions 0+.
+   * See {@linkcode Kitchen.s}.
+   */
   s: string;
-  /** See {@linkcode Kitchen.nS}. */
+  /**
+   * Type string, versions 0+, nullable in 0+.
+   * See {@linkcode Kitchen.nS}.
+   */
   nS: string | null;
-  /** See {@linkcode Kitchen.oldS}. */
+  /**
+   * Type string, versions 0+, nullable in 0+.
+   * See {@linkcode Kitchen.oldS}.
+   */
   oldS: string | null;
-  /** See {@linkcode Kitchen.b}. */
+  /**
+   * Type bytes, versions 0+.
+   * See {@linkcode Kitchen.b}.
+   */
   b: Uint8Array;
-  /** See {@linkcode Kitchen.nB}. */
+  /**
+   * Type bytes, versions 0+, nullable in 0+.
+   * See {@linkcode Kitchen.nB}.
+   */
   nB: Uint8Array | null;
-  /** See {@linkcode Kitchen.aI}. */
+  /**
+   * Type []int32, versions 0+.
+   * See {@linkcode Kitchen.aI}.
+   */
   aI: readonly number[];
-  /** See {@linkcode Kitchen.nAS}. */
+  /**
+   * Type []string, versions 0+, nullable in 0+.
+   * See {@linkcode Kitchen.nAS}.
+   */
   nAS: readonly string[] | null;
-  /** See {@linkcode Kitchen.st}. */
+  /**
+   * Type Inner, versions 0+.
+   * See {@linkcode Kitchen.st}.
+   */
   st: KitchenInnerInit;
-  /** See {@linkcode Kitchen.nSt}. */
+  /**
+   * Type Inner2, versions 0+, nullable in 0+.
+   * See {@linkcode Kitchen.nSt}.
+   */
   nSt: KitchenInner2Init | null;
-  /** See {@linkcode Kitchen.late}. */
+  /**
+   * Type int32, versions 2+, default 7.
+   * See {@linkcode Kitchen.late}.
+   */
   late?: number | undefined;
-  /** See {@linkcode Kitchen.lateIgn}. */
+  /**
+   * Type int32, versions 2+, default 8, ignorable.
+   * See {@linkcode Kitchen.lateIgn}.
+   */
   lateIgn?: number | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

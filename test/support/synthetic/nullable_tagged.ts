@@ -90,7 +90,10 @@ export interface NullableTaggedHeld {
 
 /** The input for encoding NullableTaggedHeld. Omitted fields get their default value. */
 export interface NullableTaggedHeldInit {
-  /** See {@linkcode NullableTaggedHeld.x}. */
+  /**
+   * Type string, versions 0+.
+   * See {@linkcode NullableTaggedHeld.x}.
+   */
   x: string;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -112,7 +115,10 @@ export interface NullableTagged {
 
 /** The input for encoding NullableTagged. Omitted fields get their default value. */
 export interface NullableTaggedInit {
-  /** See {@linkcode NullableTagged.s}. */
+  /**
+   * Type Held, versions 0+, nullable in 0+, tag 0 in 0+, default null.
+   * See {@linkcode NullableTagged.s}.
+   */
   s?: NullableTaggedHeldInit | null | undefined;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;

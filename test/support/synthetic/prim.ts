@@ -94,7 +94,10 @@ export interface PrimPoint {
 
 /** The input for encoding PrimPoint. Omitted fields get their default value. */
 export interface PrimPointInit {
-  /** See {@linkcode PrimPoint.x}. */
+  /**
+   * Type int8, versions 0+.
+   * See {@linkcode PrimPoint.x}.
+   */
   x: number;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
@@ -146,17 +149,35 @@ export interface Prim {
 
 /** The input for encoding Prim. Omitted fields get their default value. */
 export interface PrimInit {
-  /** See {@linkcode Prim.flag}. */
+  /**
+   * Type bool, versions 0+.
+   * See {@linkcode Prim.flag}.
+   */
   flag: boolean;
-  /** See {@linkcode Prim.s}. */
+  /**
+   * Type string, versions 0+.
+   * See {@linkcode Prim.s}.
+   */
   s: string;
-  /** See {@linkcode Prim.n}. */
+  /**
+   * Type string, versions 0+, nullable in 0+.
+   * See {@linkcode Prim.n}.
+   */
   n: string | null;
-  /** See {@linkcode Prim.b}. */
+  /**
+   * Type bytes, versions 0+.
+   * See {@linkcode Prim.b}.
+   */
   b: Uint8Array;
-  /** See {@linkcode Prim.l}. */
+  /**
+   * Type []int32, versions 0+, nullable in 0+.
+   * See {@linkcode Prim.l}.
+   */
   l: readonly number[] | null;
-  /** See {@linkcode Prim.p}. */
+  /**
+   * Type Point, versions 0+, nullable in 0+.
+   * See {@linkcode Prim.p}.
+   */
   p: PrimPointInit | null;
   /** Additional tagged fields, in any order. Their tags must not be defined in the version. */
   unknownTaggedFields?: readonly TaggedField[] | undefined;
