@@ -155,6 +155,9 @@ export interface Producer extends AsyncDisposal {
    * If a record fails, the source throws or the producer closes, it takes no more records, closes
    * the iterator, and waits for the records that it has taken.
    *
+   * Up to 64 records of an array share one reading of the clock for their default `timestamp`. If
+   * their properties are slow getters, set `timestamp` yourself, or pass `records.values()`.
+   *
    * @throws {SendAllError} Which lists the records that were not written, or may not have been.
    */
   sendAll(records: ProducerRecords): Promise<SendAllResult>;
