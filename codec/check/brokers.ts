@@ -116,12 +116,14 @@ function compareServers(
 
 /** Records as passed the connection steps before `failed`, or all of them. */
 function passSteps(session: Session, endpoint: Endpoint, failed?: Obstacle["step"]): void {
-  const { tls, sasl, redirector } = session.settings;
+  const { tls, sasl, redirector, dialer } = session.settings;
   const address = formatAddress(endpoint);
   const host = parseHost(endpoint.host);
   const isName = typeof host === "object" && host.kind === "name" && !redirector;
+  // A dialer that connects by name may still have been looking it up.
+  const isResolved = dialer.resolve !== undefined || failed !== "tcp";
   const titles = {
-    dns: isName && `${endpoint.host} has a DNS entry`,
+    dns: isName && isResolved && `${endpoint.host} has a DNS entry`,
     tcp: `${address} accepts connections`,
     tls: `${address} speaks Kafka's protocol with ${formatProtocol(!!tls, !!sasl)}` +
       (tls ? ", and its certificate is trusted" : ""),

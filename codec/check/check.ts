@@ -1,7 +1,7 @@
 import { quoteName } from "../analysis/text/strings.ts";
 import { resolveClientOptions } from "../client/cluster_client/options.ts";
 import { checkBrokers } from "./brokers.ts";
-import { checkCoordinator } from "./coordinators.ts";
+import { checkCoordinator, checkProducerIds } from "./coordinators.ts";
 import { checkGroup } from "./groups.ts";
 import { CHECK_OPTIONS, type CheckOptions } from "./options.ts";
 import { checkProgress } from "./progress.ts";
@@ -71,6 +71,7 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
     );
   }
 
+  checkProducerIds(session);
   const findCoordinator = (kind: "group" | "transaction", key?: string) => {
     const subject = `The coordinator of ${kind}s`;
     return session.attempt(subject, () => checkCoordinator(session, kind, key, nodes.length));

@@ -103,7 +103,8 @@ function describeUnreachable(address: string, error: ClientError): Obstacle | un
   if (isUnresolved) {
     const advice = "Check the spelling. The name of a container or a Kubernetes service " +
       "resolves only inside its own network.";
-    return { ...common, step: "dns", state: "has no DNS entry here", advice };
+    const state = reason === "DNS_FAILED" ? "has no DNS entry here" : "cannot be resolved in time";
+    return { ...common, step: "dns", state, advice };
   }
   if (reason === "CONNECT_REFUSED") {
     const advice = "Nothing listens there. Check the port, that the broker is running, its " +
@@ -123,13 +124,16 @@ function describeUndecodable(
 ): Obstacle | undefined {
   // The connection's own errors name the version, but that of a body's decoder does not.
   const isBody = client && error.cause instanceof DecodeError;
-  if (!isBody && error.code !== "DECODE") return undefined;
+  const isRejected = error.code === "VERSION_REJECTED";
+  if (!isBody && !isRejected && error.code !== "DECODE") return undefined;
   const remark = isBody ? `Metadata version ${findCommonVersion(Metadata, client.versions)}` : "";
   return {
     step: "login",
     kind: "malformed-message",
     address,
-    state: "sends a response that cannot be decoded",
+    state: isRejected
+      ? "rejects the client's ApiVersions"
+      : "sends a response that cannot be decoded",
     detail: describeProblem(error, remark),
     advice: "It may not implement that version. Try a lower one with max.api.versions, or with " +
       "maxApiVersions in code.",

@@ -1,11 +1,11 @@
-// Checks that groups and transactions have a coordinator.
+// Checks that groups and transactions have a coordinator, and that producers can get an ID.
 
 import { quoteName } from "../analysis/text/strings.ts";
 import { formatCount } from "../capture/format.ts";
 import { OFFSETS_TOPIC } from "../client/admin/groups.ts";
 import { fetchMetadata } from "../client/admin/metadata.ts";
 import { createResponseError } from "../client/errors/response_errors.ts";
-import { ErrorCode } from "../protocol/catalog/constants.ts";
+import { ApiKey, ErrorCode } from "../protocol/catalog/constants.ts";
 import { CoordinatorType } from "../protocol/enums.ts";
 import { formatErrorCode } from "../protocol/format_error_code.ts";
 import { isDenied, type Session } from "./session.ts";
@@ -97,4 +97,18 @@ export async function checkCoordinator(
     });
   }
   return false;
+}
+
+/** Reports a broker without InitProducerId, unless the client is known to do without it. */
+export function checkProducerIds(session: Session): void {
+  const { enableIdempotence, transactionalId } = session.settings;
+  const isNeeded = transactionalId !== undefined || enableIdempotence;
+  if (isNeeded === false || session.bootstrap.versions[ApiKey.InitProducerId]) return;
+  session.report({
+    kind: "rejected-setting",
+    severity: isNeeded ? "error" : "warning",
+    title: "The broker does not support InitProducerId",
+    detail: "A producer needs it for transactions and for idempotence, which is often the default.",
+    advice: "Set enable.idempotence to false, and use no transactional.id.",
+  });
 }

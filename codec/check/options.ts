@@ -23,7 +23,7 @@ export interface CheckOptions
       ConsumerOptions,
       "groupId" | "groupProtocol" | "sessionTimeoutMs" | "enableAutoCommit" | "autoCommitIntervalMs"
     >,
-    Pick<ProducerOptions, "acks" | "transactionalId" | "maxRequestSize"> {
+    Pick<ProducerOptions, "acks" | "enableIdempotence" | "transactionalId" | "maxRequestSize"> {
   /** The topics to check in full, besides the group's. Without any, it checks all replicas. */
   readonly topics?: readonly string[] | undefined;
   /**
@@ -54,6 +54,7 @@ export const CHECK_OPTIONS: OptionTable<CheckSettings> = /* @__PURE__ */ (() => 
     enableAutoCommit: withoutDefault(CONSUMER_OPTIONS.enableAutoCommit),
     autoCommitIntervalMs: withoutDefault(CONSUMER_OPTIONS.autoCommitIntervalMs),
     acks: withoutDefault(PRODUCER_OPTIONS.acks),
+    enableIdempotence: withoutDefault(PRODUCER_OPTIONS.enableIdempotence),
     transactionalId: PRODUCER_OPTIONS.transactionalId,
     maxRequestSize: withoutDefault(PRODUCER_OPTIONS.maxRequestSize),
     topics: withDefault(anArrayOf(aTopicName), []),

@@ -55,6 +55,31 @@ describe("checkCluster on a broker that lacks an API", () => {
     }, { brokers: 1 });
   }
 
+  for (
+    const [options, expected] of [
+      [{}, ["warning rejected-setting"]],
+      [{ enableIdempotence: true }, ["error rejected-setting"]],
+      [{ transactionalId: "x" }, ["error rejected-setting"]],
+      [{ enableIdempotence: false }, []],
+    ] as const
+  ) {
+    scenario(`judges a missing InitProducerId for ${JSON.stringify(options)}`, async (site) => {
+      const { text, kinds } = await check(site, options);
+      expect(kinds).toEqual(expected);
+      if (kinds.length > 0) expect(text).toContain("does not support InitProducerId");
+    }, { versions: { InitProducerId: null } });
+  }
+
+  scenario("names the version that the group protocol consumer lacks", async (site) => {
+    const { text } = await check(site, { groupId: "g", groupProtocol: "consumer" });
+    expect(text).toMatch(/^error .* group.protocol=consumer \| .* needs Metadata version 10/m);
+  }, { versions: { Metadata: { max: 8 } } });
+
+  scenario("says since when Kafka reports the permission to join a group", async (site) => {
+    expect((await check(site, { groupId: "g" })).text)
+      .toContain('join group "g": the broker does not report it. Kafka does since 2.3');
+  }, { versions: { DescribeGroups: { max: 2 } } });
+
   scenario("does not call a group unknown that it cannot describe", async (site) => {
     await site.start(KIP_848);
     await site.sleep(5_000);

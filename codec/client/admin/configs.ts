@@ -65,7 +65,7 @@ export async function alterConfigs(
       .catch(rejectUnknownBroker);
     checkResult(resource, responses, Object.keys(values));
   });
-  await awaitBrokers(operation, async (broker) => {
+  const behind = await awaitBrokers(operation, async (broker) => {
     const entries = await fetchConfigs(broker, resource);
     return configs.every(({ name, value }) => {
       const entry = entries.find((it) => it.name === name && it.configSource === ownSource);
@@ -75,6 +75,8 @@ export async function alterConfigs(
       return entry.isSensitive || isSameValue(value, entry.value ?? "", entry.configType);
     });
   });
+  // Every request for the configs of one broker has gone to that broker.
+  operation.warnIfBehind(route && behind.length > 0 ? [Number(name)] : behind);
 }
 
 /**

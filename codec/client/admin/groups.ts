@@ -11,6 +11,7 @@ import { ListGroups } from "../../protocol/messages/list-groups.ts";
 import { OffsetCommit } from "../../protocol/messages/offset-commit.ts";
 import { OffsetFetch, type OffsetFetchResponse } from "../../protocol/messages/offset-fetch.ts";
 import { ShareGroupDescribe } from "../../protocol/messages/share-group-describe.ts";
+import { OptionsError } from "../../protocol/options/options_error.ts";
 import { DecodeError, EncodeError } from "../../protocol/wire/mod.ts";
 import type { Route } from "../cluster/inputs.ts";
 import { formatPartition, type TopicPartition } from "../cluster/partitions.ts";
@@ -26,6 +27,7 @@ import {
   requireEntry,
   throwOnError,
 } from "../errors/response_errors.ts";
+import { settingError } from "../machine/options.ts";
 import {
   describeTopics,
   fetchMetadata,
@@ -37,10 +39,10 @@ import {
 import { checkOffsets, findPositions, type LedPartition, selectPartitions } from "./offsets.ts";
 import { type Caller, compareText, type Operation } from "./operation.ts";
 import type {
+  Admin,
   GroupDescription,
   GroupListing,
   ListedOffset,
-  OffsetReset,
   TopicDescription,
 } from "./types.ts";
 
@@ -305,7 +307,7 @@ function toProgress(
 export async function resetOffsets(
   operation: Operation,
   groupId: string,
-  target: OffsetReset | readonly ListedOffset[],
+  target: Parameters<Admin["resetOffsets"]>[1],
 ): Promise<ListedOffset[]> {
   const names = "to" in target ? [target.topic] : [...new Set(target.map(({ topic }) => topic))];
   if (names.length === 0) return [];
@@ -318,17 +320,23 @@ export async function resetOffsets(
       operation,
       target.map(({ topic, partition, offset }) => ({ ...select(topic, [partition])[0]!, offset })),
     );
+  const commits = offsets.map((it, i) => (
+    { ...it, metadata: ("to" in target ? target : target[i]!).metadata ?? "" }
+  ));
   // Ask for the group's type first, because OffsetCommit would report a share group as missing.
   if (await describeAssignedGroup(operation, groupId, "share")) {
+    if (commits.some(({ metadata }) => metadata !== "")) {
+      throw new OptionsError([settingError("UNSUPPORTED", "metadata", "a share group has none")]);
+    }
     await alterShareOffsets(operation, groupId, offsets, operation.succeeded);
-  } else await commitOffsets(operation, groupId, offsets, topics);
+  } else await commitOffsets(operation, groupId, commits, topics);
   return offsets;
 }
 
 async function commitOffsets(
   operation: Operation,
   groupId: string,
-  offsets: readonly ListedOffset[],
+  offsets: readonly (ListedOffset & { readonly metadata: string })[],
   descriptions: ReadonlyMap<string, TopicDescription>,
 ): Promise<void> {
   const topics = toCommitTopics(

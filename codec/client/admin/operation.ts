@@ -95,6 +95,14 @@ export class Operation implements Caller {
     }
   }
 
+  /** Warns if `awaitBrokers` has given up on some brokers. The change itself has succeeded. */
+  warnIfBehind(nodeIds: readonly number[]): void {
+    if (nodeIds.length === 0) return;
+    const message = `The request to ${this.#work.action} has succeeded, but the change is not ` +
+      `visible yet on broker${nodeIds.length === 1 ? "" : "s"} ${formatList(nodeIds)}.`;
+    this.context.emit({ type: "brokersBehind", level: "warn", message, nodeIds });
+  }
+
   /** Repeats steps that are safe to repeat, until they succeed or the deadline is reached. */
   retry<Result>(steps: () => Promise<Result>): Promise<Result> {
     return this.context.retry(this.#work, steps, this.deadlineMs, shouldRetry);

@@ -106,11 +106,8 @@ export async function createPartitions(
     return results;
   });
   const counts = new Map(topics.map(({ name, partitions }) => [name, partitions]));
-  await awaitTopics(
-    operation,
-    [...counts.keys()],
-    (it) => !!it && hasLeaders(it, counts.get(it.name!)!),
-  );
+  const isVisible = (it?: MetadataResponseTopic) => !!it && hasLeaders(it, counts.get(it.name!)!);
+  operation.warnIfBehind(await awaitTopics(operation, [...counts.keys()], isVisible));
 }
 
 export async function deleteTopics(operation: Operation, names: readonly string[]): Promise<void> {
@@ -119,7 +116,7 @@ export async function deleteTopics(operation: Operation, names: readonly string[
     const request = { timeoutMs: operation.remainingMs, topicNames };
     return (await operation.change(DeleteTopics, request, "controller")).responses;
   });
-  await awaitTopics(operation, names, (topic) => !topic || isUnknown(topic));
+  operation.warnIfBehind(await awaitTopics(operation, names, (it) => !it || isUnknown(it)));
 }
 
 /**

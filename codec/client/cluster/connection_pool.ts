@@ -158,22 +158,28 @@ export class ConnectionPool {
 
   #getIdentity(node: Node, kind: ConnectionKind): NodeIdentity {
     const { settings } = this.#engine;
-    const { clusterId } = this.#cache;
     const isBootstrap = node.id < 0;
     let purpose: RedirectInput["purpose"] = kind === "main" ? "broker" : "coordinator";
     if (isBootstrap && !settings.onlyNode) purpose = "bootstrap";
     else if (settings.usesControllers) purpose = "controller";
+    const nodeId = isBootstrap ? null : node.id;
+    return { nodeId, purpose, clusterId: this.#getExpectedClusterId(nodeId) };
+  }
+
+  #getExpectedClusterId(nodeId: number | null): string | null {
+    const { settings } = this.#engine;
+    const { clusterId } = this.#cache;
+    if (settings.onlyNode) return settings.onlyNode.clusterId ?? null;
     // ApiVersions can carry the cluster ID and node ID that the client expects (KIP-1242). A broker
     // with other IDs responds with REBOOTSTRAP_REQUIRED, so send the IDs only if the client is
     // allowed to rebootstrap.
     //
     // The cluster ID came from a broker's response and could be any text, so it is sent back only
     // if it is short, printable ASCII.
-    const verifiesIdentity = !isBootstrap && settings.metadataClusterCheckEnable &&
+    const verifiesIdentity = nodeId !== null && settings.metadataClusterCheckEnable &&
       settings.metadataRecoveryStrategy !== "none" && this.#canVerifyIdentity &&
       /^[ -~]{1,255}$/.test(clusterId ?? "");
-    const nodeId = isBootstrap ? null : node.id;
-    return { nodeId, purpose, clusterId: verifiesIdentity ? clusterId : null };
+    return verifiesIdentity ? clusterId : null;
   }
 
   #createMachine(id: string, node: Node, kind: ConnectionKind): Connection {
@@ -192,6 +198,7 @@ export class ConnectionPool {
         clusterId: settings.onlyNode?.clusterId ?? cache.clusterId,
         generation: cache.generation,
       }),
+      getExpectedClusterId: (nodeId) => this.#getExpectedClusterId(nodeId),
       withdrawWrites: () =>
         this.#engine.withdraw((it) => it.type === "write" && it.connection === id),
       apiVersionsLimits: this.#apiVersionsLimits,

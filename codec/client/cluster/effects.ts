@@ -1,6 +1,7 @@
 import type {
   ConnectionAction,
   ConnectionEvent,
+  ConnectionPhase,
   FailureDetail,
   RequestFailureReason,
   VersionTable,
@@ -110,6 +111,8 @@ export interface CallFailedEvent {
   readonly errorCode?: number;
   /** `THROTTLED` if the call has timed out because of a quota. */
   readonly code?: "THROTTLED";
+  /** How far connecting has got, if the call has waited for a connection. */
+  readonly phase?: ConnectionPhase;
   /** The node that the call was last sent to or queued for. */
   readonly nodeId?: number;
   /** A human-readable explanation. For a timeout, it names the cause. Log it with `advice`. */
@@ -130,6 +133,7 @@ export interface Cause {
   readonly nodeId?: number | undefined;
   readonly errorCode?: number | undefined;
   readonly code?: "THROTTLED" | undefined;
+  readonly phase?: ConnectionPhase | undefined;
   readonly blamesRequest?: boolean | undefined;
   readonly lastFailure?: RequestFailureReason | undefined;
   readonly connectionFailure?:

@@ -112,6 +112,10 @@ export class NodeConnection {
     return this.#machine.state;
   }
 
+  get reachedState(): ConnectionState {
+    return this.#machine.reachedState;
+  }
+
   get versions(): VersionTable {
     return this.#machine.versions;
   }

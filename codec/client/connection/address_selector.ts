@@ -24,6 +24,8 @@ export interface ClusterInfo {
    * created with.
    */
   read(): Pick<RedirectInput, "clusterId" | "generation"> & Pick<ConnectionSettings, "redirector">;
+  /** Returns the cluster ID that a node should confirm (KIP-1242). An upgrade can turn that on. */
+  getExpectedClusterId(nodeId: number | null): string | null;
   /**
    * Removes this connection's `write` actions from the cluster's queue of effects, so that the
    * driver never performs them. Returns how many there were.
@@ -144,6 +146,11 @@ export class AddressSelector {
    */
   startAttempt(): Redirection | PendingDecision {
     this.dialled = null;
+    if (this.cluster) {
+      const { nodeId, purpose } = this.identity;
+      const clusterId = this.cluster.getExpectedClusterId(nodeId);
+      this.currentIdentity = { nodeId, purpose, clusterId };
+    }
     return this.redirect(this.node);
   }
 

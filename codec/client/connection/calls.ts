@@ -152,10 +152,10 @@ export function describeUnsupportedApi(api: VersionedApi, range: Range | undefin
     return `does not support ${name}. It is too old, or does not offer this API on this listener.` +
       suggestAlternative(name);
   }
-  // If a call has the `version` option, `minVersion` and `maxVersion` are both that version.
+  // A caller can narrow an API's versions, so they need not be all that the client supports.
   const wanted = minVersion === maxVersion
     ? `the request needs version ${minVersion}`
-    : `this client supports ${minVersion} to ${maxVersion}`;
+    : `the request needs one of ${minVersion} to ${maxVersion}`;
   const { min, max, uncappedMax = max } = range;
   const isCapped = Math.min(maxVersion, uncappedMax) >= Math.max(minVersion, min);
   const obstacle = isCapped ? `the client caps it at ${max}` : wanted;

@@ -5,7 +5,7 @@ import { formatAddress } from "../machine/address.ts";
 import type { AddressSelector, ClusterInfo } from "./address_selector.ts";
 import { LENIENT_DECODING } from "./calls.ts";
 import type { VersionTable } from "./effects.ts";
-import type { Failure } from "./failure.ts";
+import { type Failure, isRoutine } from "./failure.ts";
 import type { InFlightRequests, InternalResponse } from "./in_flight_requests.ts";
 import type { ConnectionSettings } from "./options.ts";
 
@@ -34,7 +34,8 @@ export type StepResult = "pending" | "done" | Failure;
  */
 export class VersionNegotiator {
   versions: VersionTable = {};
-  private hasRetried = false;
+  /** What the broker has rejected in this negotiation, until it responds to the second request. */
+  private rejection: string | undefined;
   /** The version of the last request. */
   private version = 0;
   private readonly options: ConnectionSettings;
@@ -68,7 +69,6 @@ export class VersionNegotiator {
   }
 
   start(timeoutMs: number): void {
-    this.hasRetried = false;
     const version = this.ids ? FIRST_VERSION_WITH_IDS : DEFAULT_VERSION;
     const limit = this.limits.get(formatAddress(this.addresses.advertised)) ??
       this.options.maxApiVersions.ApiVersions ?? version;
@@ -105,11 +105,14 @@ export class VersionNegotiator {
   handleResponse({ request, body }: InternalResponse): StepResult {
     // A broker that does not know the request's version responds with version 0 (KIP-511).
     const isUnsupported = readErrorCode(body) === ErrorCode.UNSUPPORTED_VERSION;
-    if (isUnsupported && request.apiVersion > 0 && !this.hasRetried) {
-      this.hasRetried = true;
-      this.send(Math.max(Math.min(readMaxVersion(body), request.apiVersion), 0), request.timeoutMs);
+    if (isUnsupported && request.apiVersion > 0 && !this.rejection) {
+      const limit = Math.max(Math.min(readMaxVersion(body), request.apiVersion), 0);
+      this.rejection = `ApiVersions version ${request.apiVersion}, and supports up to ${limit}`;
+      this.limits.set(formatAddress(this.addresses.advertised), limit);
+      this.send(limit, request.timeoutMs);
       return "pending";
     }
+    this.rejection = undefined;
     const { version, errorCode, apiKeys, throttleTimeMs } = this.decode(
       body,
       isUnsupported ? 0 : request.apiVersion,
@@ -128,6 +131,15 @@ export class VersionNegotiator {
     this.versions = createVersionTable(apiKeys, this.options.maxApiVersions);
     this.limits.set(formatAddress(this.addresses.advertised), this.versions[ApiVersions.key]?.max);
     return "done";
+  }
+
+  /** Ends the negotiation. Some servers hang up after a rejection, which is then the real cause. */
+  explain(failure: Failure): Failure {
+    const { rejection } = this;
+    this.rejection = undefined;
+    if (!rejection || isRoutine(failure.reason)) return failure;
+    const problem = `${failure.problem}. The broker had rejected ${rejection}`;
+    return { ...failure, code: "VERSION_REJECTED", problem };
   }
 }
 

@@ -196,6 +196,10 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
     }
     if (failure.tlsProblem === "rejected") return ADVICE.checkCertificate;
   }
+  // Another limit can expire before the connect timeout. Its own advice is about a later step.
+  if (failure.phase === "tcp" && root.endsWith("_TIMEOUT") && root !== "CONNECT_TIMEOUT") {
+    return "Check the address and the network, or allow more time to connect.";
+  }
   if (root === "SETUP_TIMEOUT") {
     if (code === "REDIRECTOR") return BY_REASON.REDIRECT_FAILED;
     if (code === "MECHANISM") return BY_REASON.TOKEN_UNAVAILABLE;
@@ -208,7 +212,7 @@ export function findAdvice(failure: ErrorDetails): string | undefined {
   const isReady = failure.phase === "ready";
   if (code === "TOO_LARGE" && (action !== "connect" || isReady)) return ADVICE.frameSize;
   // The response had the right correlation ID, so the port and the security options are right.
-  if (code === "DECODE") return ADVICE.lowerCap;
+  if (code === "DECODE" || code === "VERSION_REJECTED") return ADVICE.lowerCap;
   if (root === "PROTOCOL_ERROR" && isReady) return "Check the broker, and any proxy in between.";
   // A listener that requires SASL disconnects when the first request arrives without a login.
   if (isConsequence && (root === "PEER_CLOSED" || root === "PEER_RESET")) {

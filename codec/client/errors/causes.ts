@@ -71,7 +71,7 @@ export function toErrorFields(cause: Cause): Omit<ErrorFields, "reason"> {
     cause;
   const nodeId = cause.nodeId! >= 0 ? cause.nodeId : undefined;
   const { code = cause.code, tlsProblem, advertised, dialled, isRedirected } = failure ?? {};
-  const details = { code, tlsProblem, advertised, dialled, isRedirected };
+  const details = { code, phase: cause.phase, tlsProblem, advertised, dialled, isRedirected };
   const fields = { problem, lastFailure, errorCode, nodeId, advice, blamesRequest, ...details };
   return failure?.cause === undefined ? fields : { ...fields, cause: failure.cause };
 }

@@ -145,7 +145,7 @@ export class ClientError extends Error {
   declare readonly advice?: string | undefined;
   /** Whether a broker may have received the request. After `"no"` it is always safe to resend. */
   readonly sent: "no" | "maybe" = "no";
-  /** If connecting failed, what the connection was doing, such as `"tcp"` or `"sasl"`. */
+  /** If connecting failed or took too long, how far it got, such as `"tcp"` or `"sasl"`. */
   declare readonly phase?: ConnectionPhase | undefined;
   /**
    * A more specific code from the runtime or this library, such as `ECONNREFUSED`. It is

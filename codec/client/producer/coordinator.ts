@@ -163,7 +163,7 @@ export class TransactionCoordinator {
     timeoutMs: number,
   ): Promise<void> {
     const { groupId } = member;
-    checkVersionCaps(this.#context.settings, "fence the offsets of a transaction", {
+    checkVersionCaps({ settings: this.#context.settings }, "fence the offsets of a transaction", {
       TxnOffsetCommit: FIRST_MEMBER_VERSION,
     });
     if (!this.#canFenceMembers) {

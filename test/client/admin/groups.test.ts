@@ -1,5 +1,5 @@
 import { describe, expect } from "vitest";
-import { ErrorCode } from "kafka-wire";
+import { ErrorCode, OptionsError } from "kafka-wire";
 import { ListGroupsServer, ListOffsetsServer } from "kafka-wire/messages";
 import { type Deployment, P0, P1, scenario } from "../../support/kit.ts";
 import { catchClientError, hang } from "../../support/promises.ts";
@@ -381,4 +381,48 @@ describe("the partitions in which a group has no offset", () => {
     expect(offsets.map(({ partition, committed, lag }) => [partition, committed, lag]))
       .toEqual([[0, 1n, 2n], [1, undefined, undefined], [2, undefined, 0n], [3, undefined, 0n]]);
   }, { topics });
+});
+
+describe("the isolationLevel of listOffsets", () => {
+  const COMMITTED = { isolationLevel: "read_committed" } as const;
+
+  scenario("stops at an open transaction with read_committed", async (site) => {
+    site.append(2);
+    const admin = await site.connectAdmin();
+    const producer = await site.connectProducer({ transactionalId: "x" });
+    const read = async (...args: [Date | "end", object?]) =>
+      (await admin.listOffsets("orders", ...args))[0]!.offset;
+    await producer.transaction(async (transaction) => {
+      await transaction.send({ ...P0, value: "open" });
+      expect([await read("end"), await read("end", COMMITTED)]).toEqual([3n, 2n]);
+      expect(await read(new Date(Date.now() + 60_000), COMMITTED)).toBe(2n);
+    });
+    await expect(read("end", { isolationLevel: 1 })).rejects.toThrow(OptionsError);
+  });
+
+  scenario("is not dropped for a broker that lacks it", async (site) => {
+    const admin = await site.connectAdmin();
+    const error = await catchClientError(admin.listOffsets("orders", "end", COMMITTED));
+    expect(error.reason).toBe("UNSUPPORTED_VERSION");
+  }, { versions: { ListOffsets: { max: 1 } } });
+});
+
+describe("the metadata of resetOffsets", () => {
+  scenario("is stored with each offset", async (site) => {
+    const admin = await site.connectAdmin();
+    const read = async () => (await admin.describeGroup("g")).offsets.map((it) => it.metadata);
+    await admin.resetOffsets("g", { topic: "orders", to: "end", metadata: "replay" });
+    expect(await read()).toEqual(["replay", "replay"]);
+    await admin.resetOffsets("g", [{ ...P1, offset: 0n, metadata: "one" }, { ...P0, offset: 0n }]);
+    expect(await read()).toEqual(["", "one"]);
+  });
+
+  scenario("is rejected for a share group, which cannot store it", async (site) => {
+    const admin = await site.connectAdmin();
+    const { consumer } = await connect(site);
+    await site.sleep(2_000);
+    await consumer.close();
+    await expect(admin.resetOffsets("g", { topic: "orders", to: "end", metadata: "replay" }))
+      .rejects.toThrow(OptionsError);
+  });
 });

@@ -3,13 +3,15 @@ import { type Admin, type ConfigResource, ErrorCode, OptionsError } from "kafka-
 import {
   CreateTopicsServer,
   DescribeCluster,
+  DescribeConfigs,
   type DescribeConfigsResponseInit,
   DescribeConfigsServer,
+  Metadata,
   MetadataServer,
 } from "kafka-wire/messages";
 import { enableClientConfigs } from "kafka-wire/testing";
 import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
-import { scenario } from "../../support/kit.ts";
+import { type Deployment, scenario } from "../../support/kit.ts";
 import { catchClientError } from "../../support/promises.ts";
 import { runRelease } from "../producer/fixtures.ts";
 import { allowOnly, OPEN_BY_DEFAULT } from "./grants.ts";
@@ -396,5 +398,50 @@ describe("the admin client", () => {
     await site.sleep(1_000);
     await admin.close();
     expect(await pending).toMatchObject({ reason: "CLOSED", succeeded: ["new"] });
+  });
+});
+
+describe("a change that a broker has not learned of", () => {
+  const CHANGES: Record<string, (admin: Admin) => Promise<void>> = {
+    createPartitions: (admin) => admin.createPartitions([{ name: "orders", partitions: 3 }]),
+    deleteTopics: (admin) => admin.deleteTopics(["orders"]),
+    alterConfigs: (admin) => admin.alterConfigs({ topic: "orders" }, { "retention.ms": "1" }),
+  };
+  const listWarnings = (site: Deployment, admin: Admin) =>
+    site.events.get(admin)!.filter(({ level }) => level === "warn");
+
+  for (const [name, change] of Object.entries(CHANGES)) {
+    scenario(`makes ${name} warn with that broker's ID`, async (site) => {
+      const admin = await site.connectAdmin();
+      const resources = [{ resourceType: ConfigResourceType.TOPIC, resourceName: "orders" }];
+      const configs = await admin.call(DescribeConfigs, {
+        resources: resources.map((it) => ({ ...it, configurationKeys: null })),
+      });
+      const metadata = await admin.call(Metadata, { topics: [{ name: "orders" }] });
+      site.cluster.broker(2).on(DescribeConfigsServer, () => configs);
+      site.cluster.broker(2).on(MetadataServer, () => metadata);
+      await change(admin);
+      await site.sleep(1);
+      expect(listWarnings(site, admin)).toMatchObject([
+        { type: "brokersBehind", nodeIds: [2], message: expect.stringContaining("on broker 2.") },
+      ]);
+    });
+
+    scenario(`is not reported by ${name} if no broker lags`, async (site) => {
+      const admin = await site.connectAdmin();
+      await change(admin);
+      await site.sleep(1);
+      expect(listWarnings(site, admin)).toEqual([]);
+    });
+  }
+
+  scenario("names only the broker whose own configs were changed", async (site) => {
+    const admin = await site.connectAdmin();
+    site.cluster.broker(2).on(DescribeConfigsServer, () => (
+      { results: [{ errorMessage: null, resourceType: 4, resourceName: "2", configs: [] }] }
+    ));
+    await admin.alterConfigs({ broker: 2 }, { "log.retention.ms": "1" });
+    await site.sleep(1);
+    expect(listWarnings(site, admin)).toMatchObject([{ nodeIds: [2] }]);
   });
 });

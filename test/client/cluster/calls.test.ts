@@ -53,7 +53,10 @@ describe("Cluster call results", () => {
         null,
         "node 1 does not support ListGroups. It is too old, or does not offer this API on this listener.",
       ],
-      [{ max: 3 }, "node 1 supports ListGroups versions 0 to 3, but this client supports 4 to 5"],
+      [
+        { max: 3 },
+        "node 1 supports ListGroups versions 0 to 3, but the request needs one of 4 to 5",
+      ],
     ] as const
   ) {
     it(`a call fails with UNSUPPORTED_VERSION if ${detail}`, () => {

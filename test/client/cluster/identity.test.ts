@@ -106,6 +106,17 @@ describe("Cluster identity check in ApiVersions (KIP-1242)", () => {
     expect(h.requests("ApiVersions")).toMatchObject([UNSET, expected, expected]);
   });
 
+  it("starts to send the IDs once an upgraded broker has listed that version", () => {
+    const h = startCluster({}, [oldBroker(1), oldBroker(2)]).connect(2);
+    const upgraded = h.addBroker(2, new FakeCluster({ brokers: 0, clusterId: CLUSTER_ID }));
+    for (let i = 0; i < 2; i++) {
+      for (const socket of h.network.listOpenSockets(h.listener(2))) socket.close();
+      h.run(2_000).connect(2);
+    }
+    expect(upgraded.requests.filter(({ apiName }) => apiName === "ApiVersions"))
+      .toMatchObject([UNSET, { body: { clusterId: CLUSTER_ID, nodeId: 2 } }]);
+  });
+
   const OFF = [{ metadataRecoveryStrategy: "none" }, {
     metadataClusterCheckEnable: false,
   }] as const;

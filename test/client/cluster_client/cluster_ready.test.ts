@@ -34,7 +34,13 @@ describe("ClusterClient.ready", () => {
     const controller = new AbortController();
     const aborted = client.ready(route, { signal: controller.signal });
     controller.abort();
-    expect(await world.failure(aborted)).toEqual({ reason: "ABORTED", sent: "no", route });
+    expect(await world.failure(aborted)).toEqual({
+      reason: "ABORTED",
+      sent: "no",
+      route,
+      nodeId: 2,
+      phase: "tcp",
+    });
     expect(await world.failure(client.ready(route, { timeoutMs: 500 })))
       .toMatchObject({ reason: "CALL_TIMEOUT", sent: "no", lastFailure: "CONNECT_REFUSED" });
     expect(await world.failure(client.ready({ node: 9 })))

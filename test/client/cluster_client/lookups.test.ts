@@ -28,7 +28,9 @@ describe("a request that a client makes for itself", () => {
       return { ...response, apiKeys };
     });
     const { message } = await site.connectCluster().then(() => new Error(), (error) => error);
-    expect(message).toMatch(/supports Metadata versions 90 to 99, but this client supports \d+ to/);
+    expect(message).toMatch(
+      /supports Metadata versions 90 to 99, but the request needs one of \d+ to/,
+    );
     expect(message).not.toContain("controller");
   });
 

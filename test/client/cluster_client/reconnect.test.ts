@@ -104,6 +104,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
       sent: "no",
       code: "ECONNREFUSED",
       lastFailure: "CONNECT_REFUSED",
+      phase: "tcp",
     });
     expect(long.state).toBe("pending");
     network.heal();
@@ -123,7 +124,7 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     await nextTurn();
     const call = track(client.call(Echo, "x", { timeoutMs: 1000 }));
     await clock.advance(1000);
-    expect(getDetails(call.error)).toEqual({ reason: "CALL_TIMEOUT", sent: "no" });
+    expect(getDetails(call.error)).toEqual({ reason: "CALL_TIMEOUT", sent: "no", phase: "tcp" });
     await clock.advance(3_600_000);
     expect(network.dials.length).toBe(2); // No attempt follows the one in progress.
     expect(clock.pending).toBe(0);

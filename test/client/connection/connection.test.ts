@@ -85,7 +85,7 @@ describe("createSendCommand", () => {
     expect(() => create(Metadata.maxVersion + 1, 99)).toThrow(
       `the broker supports Metadata versions ${
         Metadata.maxVersion + 1
-      } to 99, but this client supports 0 to ${Metadata.maxVersion}`,
+      } to 99, but the request needs one of 0 to ${Metadata.maxVersion}`,
     );
   });
   it("throws if the broker does not support the API", () => {

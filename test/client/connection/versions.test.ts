@@ -71,12 +71,23 @@ describe("Connection version negotiation", () => {
   });
   it("allows one retry in each attempt", () => {
     const conn = openConnection();
-    conn.replyVersions({}, 35, 0);
+    conn.replyVersions({ 18: { min: 0, max: 2 } }, 35, 0);
     conn.report("peerClosed", {});
     dial(conn).opened();
-    expect(requestedVersion(conn)).toBe(3);
+    expect(requestedVersion(conn)).toBe(2);
     expect(effectTypes(conn.replyVersions({}, 35, 0))).toBe("write");
     expect(conn.state).toBe("negotiating");
+  });
+  it("names a rejection only in the failure that follows it", () => {
+    const conn = openConnection();
+    const hangUp = () => {
+      conn.report("peerClosed", {});
+      return conn.last("disconnected").detail.message;
+    };
+    conn.replyVersions({ 18: { min: 0, max: 2 } }, 35, 0);
+    expect(hangUp()).toContain("rejected ApiVersions version 3, and supports up to 2");
+    dial(conn).opened();
+    expect(hangUp()).not.toContain("rejected");
   });
   it("starts with a version that the broker listed last time, unless it has moved", () => {
     const conn = openConnection(KNOWN);

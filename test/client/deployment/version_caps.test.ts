@@ -109,6 +109,22 @@ describe("a cap that would remove a guarantee", () => {
     });
   }
 
+  // A client works with these limits on a broker that is really so old.
+  const TOLERATED = ["connectCluster Metadata", "connectProducer InitProducerId"];
+  for (const [connect, options, api, max, feature] of CASES) {
+    if (TOLERATED.includes(`${connect} ${api}`)) continue;
+    it(`fails ${connect}(${JSON.stringify(options)}) if the broker stops at ${api} ${max}`, async () => {
+      const site = createSite({ versions: { [api]: { min: 0, max } } });
+      const error = await catchClientError(site[connect](options as object));
+      expect(error).toMatchObject({ reason: "UNSUPPORTED_VERSION", sent: "no" });
+      expect(error.action).toContain(feature);
+      expect(error.problem).toContain(
+        `${api} version ${max + 1}, but the broker supports it only up to version ${max}`,
+      );
+      expect(error.message).not.toContain("maxApiVersions");
+    });
+  }
+
   /** Copies one record in a transaction. */
   async function copy(site: Deployment, { maxApiVersions = {} }: Partial<ConsumerOptions>) {
     const { clock } = site;
@@ -144,6 +160,12 @@ describe("a cap that would remove a guarantee", () => {
       expect(site.count("TxnOffsetCommit")).toBe(0);
     });
   }
+
+  it("fails a transaction with input if the broker stops at OffsetFetch 6", async () => {
+    const site = createSite({ versions: { OffsetFetch: { max: 6 } } });
+    expect((await catchClientError(copy(site, {}))).problem).toContain("OffsetFetch version 7");
+    expect(site.count("TxnOffsetCommit")).toBe(0);
+  });
 
   for (const [api, cap] of [["Produce", 11], ["EndTxn", 4], ["TxnOffsetCommit", 4]] as const) {
     it(`is not ${api} ${cap}, which selects the first transaction protocol throughout`, async () => {

@@ -1,4 +1,4 @@
-import { ApiKey, ErrorCode } from "../../../protocol/catalog/constants.ts";
+import { ErrorCode } from "../../../protocol/catalog/constants.ts";
 import { ApiVersions } from "../../../protocol/messages/api-versions.ts";
 import { DescribeGroups } from "../../../protocol/messages/describe-groups.ts";
 import { Heartbeat } from "../../../protocol/messages/heartbeat.ts";
@@ -11,7 +11,6 @@ import { aTopicName } from "../../cluster/validate_input.ts";
 import { SOFTWARE } from "../../connection/version_negotiator.ts";
 import { followDynamicConfig } from "../../context/dynamic_config.ts";
 import type { ConfigFollower } from "../../dynamic_config/follow_config.ts";
-import { ADVICE } from "../../errors/advice.ts";
 import { ClientError, hasErrorCode, isTransient } from "../../errors/client_error.ts";
 import {
   createInferredError,
@@ -39,8 +38,6 @@ const JOIN_MARGIN_MS = 5_000;
 const PROBE_INTERVAL_MS = 5_000;
 /** How long a member that is leaving waits for a JoinGroup response to learn its member ID. */
 const MEMBER_ID_WAIT_MS = 1_000;
-/** The first version of JoinGroup with static members (KIP-345). */
-const FIRST_STATIC_VERSION = 5;
 
 /**
  * A member of a group with the `classic` protocol, in which every change makes all members join
@@ -89,18 +86,6 @@ export class ClassicMembership extends Membership {
       role: "consumer",
       config: { sessionTimeoutMs, heartbeatIntervalMs },
     }, () => this.handleMetadata());
-  }
-
-  /** @throws {ClientError} If the member is static, and the brokers do not support that. */
-  static async checkSupport(context: MembershipComponents["context"]): Promise<void> {
-    if (context.settings.groupInstanceId === undefined) return;
-    const { versions } = await context.reachBroker();
-    if ((versions[ApiKey.JoinGroup]?.max ?? 0) >= FIRST_STATIC_VERSION) return;
-    throw new ClientError("the broker does not support that (KIP-345)", {
-      reason: "UNSUPPORTED_VERSION",
-      action: "join as a static member",
-      advice: ADVICE.removeInstanceId,
-    });
   }
 
   protected override get sessionTimeoutMs(): number {
