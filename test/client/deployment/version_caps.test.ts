@@ -73,10 +73,12 @@ describe("maxApiVersions", () => {
 describe("a cap that would remove a guarantee", () => {
   const STATIC = { groupId: "g", groupInstanceId: "i" };
   const KIP_848 = { groupId: "g", groupProtocol: "consumer" };
+  const ZSTD = { compressionType: "zstd", compressors: { zstd: (it: Uint8Array) => it } };
   const CASES = [
     ["connectCluster", {}, "Metadata", 3, "without creating topics"],
     ["connectAdmin", {}, "OffsetCommit", 0, "manage offsets"],
     ["connectProducer", {}, "Produce", 2, "idempotence"],
+    ["connectProducer", ZSTD, "Produce", 6, "zstd"],
     ["connectProducer", { transactionalId: "x" }, "InitProducerId", 2, "late requests"],
     ["connectConsumer", {}, "Fetch", 3, "read_committed"],
     ["connectConsumer", {}, "ListOffsets", 1, "read_committed"],

@@ -166,12 +166,13 @@ describe("a producer's batches", () => {
       });
     }));
 
-  it("fail at once with zstd if the broker is too old for it", () =>
+  it("fail at once with zstd if their leader is too old for it", () =>
     withProducer({
-      cluster: { versions: { Produce: { min: 3, max: 6 } } },
       compressionType: "zstd",
       compressors: { zstd: storedZstd },
     }, async (t) => {
+      t.cluster.start(t.cluster.findLeader("orders", 0), { versions: { Produce: { max: 6 } } });
+      await t.sleep(100);
       const error = await catchClientError(t.producer.send(ORDER));
       expect(summarize(error)).toBe("UNSUPPORTED_VERSION no");
       expect(error.message).toContain("Kafka 2.1");
