@@ -15,9 +15,9 @@ import type { ShareContext } from "./options.ts";
 const RESET_CONFIG = "share.auto.offset.reset";
 export const RESET_ADVICE: string = `To read them, stop the consumers, set the group's config ` +
   `${RESET_CONFIG} to earliest, and reset its offsets. To skip them, set that config to latest.`;
-const REFUSAL_ADVICE = "Without that config, the group would skip jobs. Set it to earliest, and " +
-  "grant the worker DESCRIBE_CONFIGS on the group. With ALTER_CONFIGS, the worker sets it itself. " +
-  'To join without this check, pass autoOffsetReset: "latest".';
+const REFUSAL_ADVICE = "Without that config, the group would skip jobs. Set it to earliest. The " +
+  "worker needs DESCRIBE_CONFIGS on the group to see that, or ALTER_CONFIGS to set it itself. Once " +
+  'it is set, a worker with only READ can pass autoOffsetReset: "latest" to rely on it unchecked.';
 
 /** Returns whether nobody has chosen where a share group starts. */
 export async function hasDefaultReset(caller: Caller, groupId: string): Promise<boolean> {

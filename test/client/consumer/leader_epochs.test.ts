@@ -62,7 +62,9 @@ describe("a position with an epoch that the leader has not reached", () => {
       });
       await t.sleep(55_000);
       expect([reader.records, t.count("OffsetCommit")]).toEqual([[], 0]);
-      expect(reader.consumer.status().error!.message).toMatch(/epoch 7.*only 0.*another log/);
+      expect(reader.consumer.status().error!.message).toMatch(
+        /epoch 7.*only 0.*another log.*without an epoch/,
+      );
       await t.untilEqual(() => `${reader.offsets()}`, `${range(5)}`);
       expect(reader.events("offsetReset")).toMatchObject([
         { from: 3n, to: 0n, message: expect.stringMatching(/never had the leader epoch 7/) },

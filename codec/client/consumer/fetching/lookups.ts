@@ -22,6 +22,9 @@ import { takeSnapshot } from "./snapshot.ts";
  */
 const MAX_MISSING_RETRIES = 5;
 
+const EPOCH_ADVICE = "Unless the leader catches up, the position counts as one from another log, " +
+  "and is given up. If its offset is right for this log, store it without an epoch.";
+
 type Partitions = readonly FetchingPartition[];
 
 /**
@@ -115,8 +118,9 @@ export class Lookups {
         return positions.handleForeignEpoch(partition);
       }
       const problem = `the position has the leader epoch ${fetchEpoch}, and the leader only ` +
-        `${replicas.leaderEpoch}. Either the leader lags, or the position is from another log`;
-      waits.add(partition, sinceMs, createInferredError(ErrorCode.UNKNOWN_LEADER_EPOCH, problem));
+        `${replicas.leaderEpoch}`;
+      const error = createInferredError(ErrorCode.UNKNOWN_LEADER_EPOCH, problem);
+      waits.add(partition, sinceMs, new ClientError(problem, { ...error, advice: EPOCH_ADVICE }));
       context.cluster.refreshMetadata().catch(() => {});
       this.#responses.backOff(partition);
     });
