@@ -13,16 +13,29 @@ const SECRET = "hünter2-hunter2";
 const PLAIN = `\0alice\0${SECRET}`;
 const toText = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 
-/** Returns a capture of a login with these tokens, whose last response has the error message. */
-function captureLogin(tokens: readonly string[], errorMessage: string, version = 2): Uint8Array {
+/** Returns the frames of a login with these tokens, whose last response has the error message. */
+function encodeLogin(tokens: readonly string[], errorMessage: string, version = 2) {
   const failure = { errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage };
   const api = ApiKey.SaslAuthenticate;
-  return pcapFile(conversation({
+  return {
     requests: tokens.map((token, i) => request(api, version, i, { authBytes: utf8(token) })),
     responses: tokens.map((_, i) =>
       response(api, version, i, i === tokens.length - 1 ? failure : {})
     ),
-  }));
+  };
+}
+
+function captureLogin(...login: Parameters<typeof encodeLogin>): Uint8Array {
+  return pcapFile(conversation(encodeLogin(...login)));
+}
+
+async function exportLastResponse(file: Uint8Array): Promise<string> {
+  const events = await Array.fromAsync(decodeCapture(file, registry));
+  const { id } = events.findLast((it) => it.kind === "message")!;
+  const options = { redact: true, showRecords: false, ports: [], decode: "all" } as const;
+  const session = new Session(options, () => {});
+  await session.read(new Blob([file.slice()]));
+  return toText((await session.exportEvent(id, "pcapng")).data as Uint8Array);
 }
 
 async function readLastResponse(file: Uint8Array, options: CaptureOptions = {}) {
@@ -35,6 +48,7 @@ async function readLastResponse(file: Uint8Array, options: CaptureOptions = {}) 
 
 const LOGINS = {
   "a password": [[PLAIN], SECRET],
+  "a short password": [["\0alice\0pw1"], "pw1"],
   "a whole token in base64": [[PLAIN], utf8(PLAIN).toBase64()],
   "a SCRAM proof": [["n,,n=alice,r=1", "c=biws,r=12,p=dGhlIHByb29m"], "dGhlIHByb29m"],
   "a bearer token of the step before": [
@@ -56,17 +70,26 @@ describe("A capture", () => {
     });
 
     it(`masks ${name} in the inspector, which decodes each frame again`, async () => {
-      const file = captureLogin(tokens, `Invalid: ${quoted}`);
-      const events = await Array.fromAsync(decodeCapture(file, registry));
-      const { id } = events.findLast((it) => it.kind === "message")!;
-      const options = { redact: true, showRecords: false, ports: [], decode: "all" } as const;
-      const session = new Session(options, () => {});
-      await session.read(new Blob([file.slice()]));
-      const exported = toText((await session.exportEvent(id, "pcapng")).data as Uint8Array);
+      const exported = await exportLastResponse(captureLogin(tokens, `Invalid: ${quoted}`));
       expect(exported).toContain("Invalid: ***");
       expect(exported).not.toContain(quoted);
     });
   }
+
+  it("masks a token although another client logs in between its steps", async () => {
+    const [tokens, quoted] = LOGINS["a bearer token of the step before"];
+    const packets = conversation(encodeLogin(tokens, `Invalid: ${quoted}`));
+    const client = { address: "10.0.0.3", port: 40_000 };
+    const secondRequest = packets.findLastIndex((it) => it.from === "client" && it.what === "data");
+    packets.splice(
+      secondRequest,
+      0,
+      ...conversation({ ...encodeLogin([PLAIN], "Denied"), client }),
+    );
+    const file = pcapFile(packets);
+    expect((await readLastResponse(file)).text).toContain("Invalid: ***");
+    expect(await exportLastResponse(file)).toContain("Invalid: ***");
+  });
 
   it("shows the password if redact is false, and never changes its input", async () => {
     const file = captureLogin([PLAIN], `Invalid: ${SECRET}`);

@@ -72,6 +72,19 @@ describe("a position with an epoch that the leader has not reached", () => {
     });
   }
 
+  for (const change of ["another seek", "a new leader"]) {
+    test(`gets the whole wait again after ${change}`, async (t) => {
+      appendKeys(t, "abcde");
+      const reader = await t.start({ ...EAGER, onPartitionsAssigned: seekForeign });
+      await t.sleep(40_000);
+      if (change === "a new leader") t.moveLeader();
+      else reader.consumer.seek(P0, { ...FOREIGN, offset: 4n });
+      await t.sleep(40_000);
+      expect(reader.records).toEqual([]);
+      await t.untilEqual(() => `${reader.offsets()}`, `${range(5)}`, 30_000);
+    });
+  }
+
   test("is not used if the group has committed it", async (t) => {
     appendKeys(t, "abcde");
     t.cluster.offsets.commit("g", { ...P0, ...FOREIGN, metadata: "" });

@@ -399,6 +399,20 @@ describe("kafka-wire consume", () => {
     });
   }
 
+  it("commits no record of any partition after EPIPE", async () => {
+    const { cluster, consume } = await setUp({ topics: [{ name: "orders", partitions: 2 }] });
+    const partitions = [0, 0, 1, 1];
+    cluster.appendRecords("orders", partitions.map((partition) => ({ partition, value: "a" })));
+    let writes = 0;
+    const properties = "--command-property max.poll.records=1 " +
+      "--command-property auto.commit.interval.ms=600000";
+    await consume(`${GROUP} ${properties}`, {
+      writeOutput: () => ++writes < 4 ? Promise.resolve() : Promise.reject(systemError("EPIPE")),
+    });
+    expect([0, 1].map((it) => cluster.offsets.get("billing", "orders", it)?.offset ?? 0n))
+      .toEqual([0n, 0n]);
+  });
+
   it("commits and leaves the group on SIGTERM", async () => {
     const { cluster, follow, getCommitted, listRequests } = await setUp();
     cluster.appendRecords("orders", ["a", "b"]);
