@@ -395,7 +395,7 @@ describe("kafka-wire consume", () => {
       const result = await consume(`${GROUP} ${properties}`, {
         writeOutput: () => ++writes < 3 ? Promise.resolve() : Promise.reject(systemError("EPIPE")),
       });
-      expect([result.status, writes, getCommitted() ?? 0n]).toEqual([0, 3, committed ?? 0n]);
+      expect([result.status, writes, getCommitted()]).toEqual([0, 3, committed]);
     });
   }
 
