@@ -12,6 +12,7 @@ const MIN_SECRET_TOKEN_BYTES = 8;
 export function listSecrets(token: Uint8Array): string[] {
   const text = new TextDecoder().decode(token);
   const whole = token.length >= MIN_SECRET_TOKEN_BYTES ? [text, token.toBase64()] : [];
-  const part = text.split("\0")[2] ?? /(?:auth=Bearer |^c=.*,p=)([!-~]+)/.exec(text)?.[1];
-  return part ? [...whole, part] : whole;
+  const part = text.split("\0")[2] ?? /(?:auth=Bearer |^c=.*,p=)([!-~]+)/i.exec(text)?.[1];
+  // A broker may have trimmed a password that ends with a line break.
+  return part ? [...whole, part.trim() || part] : whole;
 }

@@ -28,7 +28,7 @@ import { type InFlightRequest, isAwaited, PendingRequests } from "./in_flight.ts
 import { inferResponseApi, toVersionKey } from "./inference.ts";
 import { findKnownApi } from "./known_apis.ts";
 import { ListenerCheck } from "./listener_check.ts";
-import { LoginMask } from "./login_mask.ts";
+import { readSecrets } from "./login_mask.ts";
 import { isAllMasked, redactName } from "./redaction.ts";
 import type { FrameMatcher, Match } from "./resync.ts";
 import { SaslTokenExchange } from "./sasl_tokens.ts";
@@ -75,7 +75,8 @@ export class Conversation {
   readonly #blame: ServerBlame;
   readonly #inFlight = new PendingRequests();
   readonly #sasl = new SaslTokenExchange();
-  #loginMask: LoginMask | undefined;
+  /** The credentials of the latest SaslAuthenticate request. */
+  #secrets: readonly string[] = [];
   readonly #earlyResponses: EarlyResponse[] = [];
   readonly #requestedVersions = new Set<number>();
   #frameCount = 0;
@@ -298,12 +299,15 @@ export class Conversation {
       const mechanism = body?.["mechanism"] as string | undefined ?? "";
       this.#sasl.start(this.#context.options.redact === false ? mechanism : redactName(mechanism));
     }
-    if (apiKey === ApiKey.SaslAuthenticate && this.#context.options.redact !== false) {
-      (this.#loginMask ??= new LoginMask(this.#context.registry)).addRequest(frame.bytes);
-    }
     const ordinal = this.#requestCount;
     const request: InFlightRequest = { slot, header, t: frame.t, expectsResponse, ordinal };
     if (skippedAcks !== undefined) request.hasHiddenAcks = true;
+    const codec = apiKey === ApiKey.SaslAuthenticate && this.#context.registry.api(apiKey)?.request;
+    // The option `decode` can leave the event without a body, so this reads the bytes.
+    if (codec) {
+      const bytes = frame.bytes.subarray(event.bodyStart);
+      request.secrets = this.#secrets = readSecrets(codec, bytes, apiVersion, this.#secrets);
+    }
     const requestData = apiKey === ApiKey.Envelope && body?.["requestData"];
     // An export or a recording has masked the enclosed request.
     if (requestData instanceof Uint8Array && !isAllMasked(requestData)) {
@@ -370,9 +374,6 @@ export class Conversation {
     transferMs = 0,
   ): void {
     const { decoder, events } = this.#context;
-    if (this.#loginMask && request.header.apiKey === ApiKey.SaslAuthenticate) {
-      frame = { ...frame, bytes: this.#loginMask.maskResponse(frame.bytes) };
-    }
     const isEarly = typeof position !== "number";
     const elapsedMs = elapsedMsIfKnown(request.t, frame.t);
     // An early response can still have the later timestamp, if reassembly delayed its request.
@@ -383,7 +384,13 @@ export class Conversation {
     const isCertain = isNext && request.expectsResponse &&
       request.ordinal > this.#lastBeforeLoss && !request.hasRival;
     const pairing = isEarly ? "late-pair" : isCertain ? "certain" : "uncertain";
-    const { event, body } = decoder.decodeResponse(frame, request.header, latencyMs, pairing);
+    const { event, body } = decoder.decodeResponse(
+      frame,
+      request.header,
+      latencyMs,
+      pairing,
+      request.secrets,
+    );
     // A request with acks=0 may have had the same ID as the one that this response is for.
     if (!request.expectsResponse && this.#inFlight.has(request.header.correlationId)) {
       this.#blame.addDoubt();

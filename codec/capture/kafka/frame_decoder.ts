@@ -35,6 +35,7 @@ import {
 } from "./header.ts";
 import { setHeapBytes, shareBudget } from "./heap_budget.ts";
 import { findKnownApi } from "./known_apis.ts";
+import { maskLoginError } from "./login_mask.ts";
 import { readRecordSets } from "./record_sets.ts";
 import { chooseMasking, redactEvent, wasMasked } from "./redaction.ts";
 import { RequestSubjects } from "./request_subjects.ts";
@@ -78,6 +79,8 @@ export interface FrameInfo {
   readonly fault: HeaderFault | "masked" | undefined;
   /** For a response, whether it certainly belongs to the request that it was paired with. */
   readonly isPairingCertain?: boolean;
+  /** For a SaslAuthenticate response, the credentials of its request, if they are known. */
+  readonly secrets?: readonly string[] | undefined;
   /** Whether to mask the body as if it were damaged, even if it decodes exactly. */
   readonly isDoubtful?: boolean | undefined;
 }
@@ -158,6 +161,7 @@ export class FrameDecoder {
     requestHeader: Pick<ApiHeader, "apiKey" | "apiVersion" | "clientId">,
     latencyMs: number | undefined,
     pairing: "certain" | "uncertain" | "late-pair" | "inferred",
+    secrets?: readonly string[],
   ): DecodedFrame {
     const { apiKey, apiVersion, clientId } = requestHeader;
     const { headerVersion, bodyStart } = readResponseHeader(
@@ -186,6 +190,7 @@ export class FrameDecoder {
       latencyMs,
       fault: wasMasked(frame.bytes, tagsStart, bodyStart) ? "masked" : headerFault,
       isPairingCertain: pairing === "certain",
+      secrets,
     };
     const decoded = this.decodeFrame(frame, info);
     const subject = this.#subjects.take(requestHeader);
@@ -252,6 +257,10 @@ export class FrameDecoder {
       const event = this.#createUndecodable(frame, info, reason);
       if (this.#redact) redactEvent(event, undefined, "body");
       return { event };
+    }
+    if (this.#redact && codec.name === "SaslAuthenticateResponse") {
+      frame = { ...frame, bytes: new Uint8Array(frame.bytes) };
+      maskLoginError(codec, frame.bytes.subarray(info.bodyStart), version, info.secrets ?? []);
     }
     const decode = this.#decode;
     if (decode !== "all" && (decode === "headers" || !decode(header))) {

@@ -15,6 +15,8 @@ export interface InFlightRequest {
   readonly ordinal: number;
   /** For an Envelope request (KIP-590), the request that it forwards. */
   enclosed?: InFlightRequest | undefined;
+  /** For a SaslAuthenticate request, the credentials that its response may quote. */
+  secrets?: readonly string[];
   /** Set if a request of another API had the same correlation ID while this one was in flight. */
   hasRival?: boolean;
   /** Set for a Produce request whose event has no body, because of the `decode` option. */

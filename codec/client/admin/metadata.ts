@@ -105,14 +105,12 @@ export function requireLeader(
  *   that broker.
  * @param timeoutMs How long to wait. It is short by default, because the change will never show if
  *   another client has undone it meanwhile.
- * @param nodeIds The brokers to ask, if not all of them.
  * @returns The IDs of the brokers that still show the old state when the time is up.
  */
 export async function awaitBrokers(
   operation: Operation,
   isVisible: (broker: Caller) => Promise<boolean>,
   timeoutMs: number = REACHABLE_MS,
-  nodeIds?: readonly number[],
 ): Promise<number[]> {
   const { clock, tasks, cluster } = operation.context;
   const deadlineMs = Math.min(clock.nowMs() + timeoutMs, operation.deadlineMs);
@@ -123,12 +121,9 @@ export async function awaitBrokers(
     remainingMs: REACHABLE_MS,
     call: (api, request, route = defaultRoute) => operation.call(api, request, route, REACHABLE_MS),
   });
-  if (!nodeIds) {
-    const metadata = await fetchMetadata(at("any"), []).catch(ignore);
-    nodeIds = (metadata?.brokers ?? cluster.view.nodes).map(({ nodeId }) => nodeId);
-  }
+  const metadata = await fetchMetadata(at("any"), []).catch(ignore);
   const behind: number[] = [];
-  await Promise.all(nodeIds.map(async (nodeId) => {
+  await Promise.all((metadata?.brokers ?? cluster.view.nodes).map(async ({ nodeId }) => {
     for (let delayMs = POLL_INTERVAL_MS;; delayMs = Math.min(2 * delayMs, MAX_POLL_INTERVAL_MS)) {
       const isBehind = await isVisible(at({ node: nodeId })).catch(ignore) === false;
       if (!isBehind) return;
@@ -136,5 +131,5 @@ export async function awaitBrokers(
       await tasks.sleep(delayMs);
     }
   }));
-  return behind.sort((a, b) => a - b);
+  return behind;
 }

@@ -48,7 +48,8 @@ async function readLastResponse(file: Uint8Array, options: CaptureOptions = {}) 
 
 const LOGINS = {
   "a password": [[PLAIN], SECRET],
-  "a short password": [["\0alice\0pw1"], "pw1"],
+  "a short password": [["\0a\0pw"], "pw"],
+  "a password that the broker has trimmed": [[`${PLAIN}\n`], SECRET],
   "a whole token in base64": [[PLAIN], utf8(PLAIN).toBase64()],
   "a SCRAM proof": [["n,,n=alice,r=1", "c=biws,r=12,p=dGhlIHByb29m"], "dGhlIHByb29m"],
   "a bearer token of the step before": [
@@ -71,7 +72,7 @@ describe("A capture", () => {
 
     it(`masks ${name} in the inspector, which decodes each frame again`, async () => {
       const exported = await exportLastResponse(captureLogin(tokens, `Invalid: ${quoted}`));
-      expect(exported).toContain("Invalid: ***");
+      expect(exported).toContain("Invalid: **");
       expect(exported).not.toContain(quoted);
     });
   }
@@ -89,6 +90,28 @@ describe("A capture", () => {
     const file = pcapFile(packets);
     expect((await readLastResponse(file)).text).toContain("Invalid: ***");
     expect(await exportLastResponse(file)).toContain("Invalid: ***");
+  });
+
+  it("masks the whole message unless it has read the request, also in the inspector", async () => {
+    const message = `Invalid: ${SECRET}`;
+    const stars = "*".repeat(utf8(message).length);
+    const { requests: [login], responses: [failure] } = encodeLogin([PLAIN], message);
+    const cut = login!.slice(0, -1);
+    cut[3]!--;
+    const other = encodeLogin(["\0bob\0other", PLAIN], message);
+    const captures = [
+      { requests: [cut], responses: [failure!] },
+      { ...other, requests: other.requests.slice(0, 1) },
+    ];
+    for (const frames of captures) {
+      const file = pcapFile(conversation(frames));
+      expect((await readLastResponse(file)).text).toBe(stars);
+      expect(await exportLastResponse(file)).toContain(stars);
+    }
+    const pasted = utf8(`${login!.toHex()}\n${failure!.toHex()}\n`);
+    const { out } = await runCli(["decode", "--details", "all", "a"], { a: pasted });
+    expect(out).toContain("SaslAuthenticate");
+    expect(out).not.toContain("hunter2");
   });
 
   it("shows the password if redact is false, and never changes its input", async () => {

@@ -20,7 +20,6 @@ export class Replicas {
    * higher epoch has to be checked for truncation first (KIP-320).
    */
   #validatedEpoch = -1;
-  #missingEpochSinceMs: number | undefined;
   #follower: Follower | undefined;
   #failures = 0;
   #retryAtMs = -Infinity;
@@ -61,17 +60,12 @@ export class Replicas {
     if (leaderId === this.#leaderId && leaderEpoch === this.#leaderEpoch) return;
     this.#leaderId = leaderId;
     this.#leaderEpoch = leaderEpoch;
-    this.#follower = this.#missingEpochSinceMs = undefined;
+    this.#follower = undefined;
     this.#retryAtMs = -Infinity;
   }
 
   setFollower(follower: Follower | undefined): void {
     this.#follower = follower;
-  }
-
-  /** Notes that the leader lacks the epoch of the position, and returns when it first said so. */
-  noteMissingEpoch(nowMs: number): number {
-    return this.#missingEpochSinceMs ??= nowMs;
   }
 
   confirmPosition(): void {
@@ -83,7 +77,7 @@ export class Replicas {
    * and the backoff all applied to the old offset, and are forgotten.
    */
   handleMove(): void {
-    this.#follower = this.#missingEpochSinceMs = undefined;
+    this.#follower = undefined;
     this.#validatedEpoch = -1;
     this.#retryAtMs = -Infinity;
   }

@@ -4,7 +4,7 @@ import type { CaptureEvent } from "../../../capture/event.ts";
 import { redactCredentials } from "../../../capture/kafka/redaction.ts";
 import type { CaptureTime, TcpConnection } from "../../../capture/packet.ts";
 import { findDenyingRuntime } from "../../../platform/permissions.ts";
-import { registry } from "../../../protocol/catalog/mod.ts";
+import { ApiKey, registry } from "../../../protocol/catalog/mod.ts";
 import { CliError } from "../errors.ts";
 import { createOutputFile } from "../output_file.ts";
 
@@ -56,16 +56,21 @@ export class CaptureFile {
 
   add(event: CaptureEvent): void {
     if (!("connection" in event) || !event.time) return;
-    const { writer, greeting } = this.#connections.get(event.connection!) ?? {};
+    const recorded = this.#connections.get(event.connection!);
+    const { writer, greeting } = recorded ?? {};
     if (!writer) return;
     const { time } = event;
     if (event.kind === "message" || event.kind === "undecodable") {
       const frame = this.#masksCredentials ? redactCredentials(event, registry) : event.rawBytes!;
       writer.send(event.direction, time, frame, event.range.missing);
+      // From now on, a server that does not speak Kafka could quote the password.
+      if (event.apiKey === ApiKey.SaslAuthenticate) recorded!.greeting = new Uint8Array();
     } else if (event.kind === "sasl") {
       writer.sendToken(event, time);
     } else if (event.kind === "gap") {
-      if (event.cause === "other-protocol" && greeting) writer.send("response", time, greeting);
+      if (event.cause === "other-protocol" && greeting?.length) {
+        writer.send("response", time, greeting);
+      }
     } else if (event.kind === "connection" && event.state !== "open") {
       this.#connections.delete(event.connection);
       writer.end(event, time);

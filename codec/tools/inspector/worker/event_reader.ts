@@ -4,7 +4,6 @@
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../capture/event.ts";
 import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
-import { LoginMask, QUOTED_REQUESTS } from "../../../capture/kafka/login_mask.ts";
 import { openBatches } from "../../../capture/kafka/record_sets.ts";
 import { ASTERISK, redactEvent } from "../../../capture/kafka/redaction.ts";
 import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
@@ -92,6 +91,8 @@ export class EventReader {
     if (direction === "response" && isNested) {
       const requestRow = index.columns.pairedRow.get(outerRow);
       if (requestRow !== ABSENT) events.push(...await this.#pushRow(tracker, requestRow));
+    } else if (direction === "response" && this.#isPairedLogin(row)) {
+      for (const earlier of this.#listLoginRows(row)) await this.#pushRow(tracker, earlier);
     } else if (direction === "response" && index.columns.apiKey.get(row) >= 0) {
       tracker.push(FRAME_CONNECTION, "request", undefined, this.#createRequest(row));
     }
@@ -107,6 +108,26 @@ export class EventReader {
       redactEvent(frame, undefined, "body");
     }
     return frame;
+  }
+
+  #isPairedLogin(row: number): boolean {
+    const { apiKey, pairedRow } = this.#index.columns;
+    return apiKey.get(row) === ApiKey.SaslAuthenticate && pairedRow.get(row) !== ABSENT;
+  }
+
+  /**
+   * Returns the request of a login's response, after the login's previous step if there is one.
+   * Without their tokens, the tracker would mask the whole error message.
+   */
+  #listLoginRows(responseRow: number): number[] {
+    const { connection, direction, pairedRow } = this.#index.columns;
+    const requestRow = pairedRow.get(responseRow);
+    for (let row = requestRow - 1; row >= 0; row--) {
+      const isOwn = connection.get(row) === connection.get(requestRow) && this.#index.isFrame(row);
+      if (!isOwn || direction.get(row) !== "request") continue;
+      return this.#isPairedLogin(row) ? [row, pairedRow.get(row), requestRow] : [requestRow];
+    }
+    return [requestRow];
   }
 
   /** Decodes the batch of a row. Returns `undefined` if its bytes are not available. */
@@ -147,24 +168,9 @@ export class EventReader {
     return await readBytes(joined, 0, prefixLengths.get(row) ?? joined.size);
   }
 
-  /** Masks what a login's response quotes from its requests, which the new tracker has not seen. */
-  async #maskLogin(row: number, bytes: Uint8Array): Promise<Uint8Array> {
-    const { apiKey, connection, direction, pairedRow } = this.#index.columns;
-    const isLogin = (at: number) => apiKey.get(at) === ApiKey.SaslAuthenticate;
-    if (!this.#redact || !isLogin(row) || direction.get(row) !== "response") return bytes;
-    const mask = new LoginMask(registry);
-    for (let at = pairedRow.get(row), count = 0; at >= 0 && count < QUOTED_REQUESTS; at--) {
-      const isOwn = connection.get(at) === connection.get(row) && this.#index.isFrame(at);
-      if (!isOwn || direction.get(at) !== "request") continue;
-      if (isLogin(at)) mask.addRequest(await this.#readRawBytes(at));
-      count++;
-    }
-    return mask.maskResponse(bytes);
-  }
-
   async #pushRow(tracker: KafkaTracker, row: number): Promise<readonly CaptureEvent[]> {
     const direction = this.#index.columns.direction.get(row)!;
-    const bytes = await this.#maskLogin(row, await this.#readRawBytes(row));
+    const bytes = await this.#readRawBytes(row);
     const events = [...tracker.push(FRAME_CONNECTION, direction, undefined, bytes)];
     const missing = this.#index.columns.size.get(row) - bytes.length;
     if (missing > 0) {
