@@ -131,5 +131,5 @@ export async function awaitBrokers(
       await tasks.sleep(delayMs);
     }
   }));
-  return behind;
+  return behind.sort((a, b) => a - b);
 }

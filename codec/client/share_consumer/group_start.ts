@@ -3,11 +3,9 @@
 // only the config also covers the topics that a running group gets later.
 
 import { ErrorCode } from "../../protocol/catalog/constants.ts";
-import { formatList } from "../../protocol/format_list.ts";
 import { alterConfigs, describeConfigs } from "../admin/configs.ts";
 import { awaitBrokers } from "../admin/metadata.ts";
 import { type Caller, Operation } from "../admin/operation.ts";
-import type { TopicPartition } from "../cluster/partitions.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
 import { createInferredError } from "../errors/response_errors.ts";
 import type { ShareContext } from "./options.ts";
@@ -24,34 +22,48 @@ export async function hasDefaultReset(caller: Caller, groupId: string): Promise<
   return (await describeConfigs(caller, { group: groupId }))[RESET_CONFIG]?.isDefault ?? false;
 }
 
-/**
- * Makes the group start at the oldest record, unless somebody has chosen otherwise. Resolves once the
- * leaders of `partitions` know the config, even if another worker has set it, because they apply it.
- */
-export async function configureStart(
-  context: ShareContext,
-  partitions: readonly TopicPartition[],
-): Promise<void> {
+/** Makes the group start at the oldest record, unless somebody has chosen otherwise. */
+export async function configureStart(context: ShareContext): Promise<void> {
   const { groupId, autoOffsetReset } = context.settings;
   if (autoOffsetReset === "latest") return;
-  const config = `the config ${RESET_CONFIG} of share group ${JSON.stringify(groupId)}`;
+  const config = describeConfig(groupId);
   const run = <Result>(verb: string, steps: (operation: Operation) => Promise<Result>) =>
     new Operation(context, `${verb} ${config}`).run(steps).catch(addRefusalAdvice);
+  if (await run("read", (it) => isChosen(it, groupId))) return;
+  await run("set", (it) => alterConfigs(it, { group: groupId }, { [RESET_CONFIG]: "earliest" }));
+  const message = `Set ${config} to earliest, so that the group skips no job.`;
+  context.emit({ type: "startConfigured", level: "info", message });
+}
 
-  if (await run("read", (it) => it.retry(() => hasDefaultReset(it, groupId)))) {
-    await run("set", (it) => alterConfigs(it, { group: groupId }, { [RESET_CONFIG]: "earliest" }));
-    const message = `Set ${config} to earliest, so that the group skips no job.`;
-    context.emit({ type: "startConfigured", level: "info", message });
-  }
-  await run("confirm", (operation) =>
-    operation.retry(async () => {
-      const isKnown = async (broker: Caller) => !await hasDefaultReset(broker, groupId);
-      const leaderIds = context.cluster.listLeaders(partitions);
-      const behind = await awaitBrokers(operation, isKnown, undefined, leaderIds);
-      if (behind.length === 0) return;
-      const problem = `it has not reached ${formatList(behind.map((it) => `node ${it}`))}`;
-      throw createInferredError(ErrorCode.REQUEST_TIMED_OUT, problem);
-    }));
+async function isChosen(operation: Operation, groupId: string): Promise<boolean> {
+  if (!await operation.retry(() => hasDefaultReset(operation, groupId))) return true;
+  // That broker may be lagging, and we must not overwrite what an operator has just set.
+  let isSet = false;
+  await awaitBrokers(operation, async (broker) => {
+    if (!await hasDefaultReset(broker, groupId)) isSet = true;
+    return true;
+  });
+  return isSet;
+}
+
+/**
+ * Throws a transient error unless a broker shows the config. A partition's leader applies it at the
+ * first fetch, and may lag behind the broker that has shown it to us or to another worker.
+ */
+export async function confirmStart(context: ShareContext, nodeId: number): Promise<void> {
+  const { groupId, autoOffsetReset, requestTimeoutMs } = context.settings;
+  if (autoOffsetReset === "latest") return;
+  const broker: Caller = {
+    remainingMs: requestTimeoutMs,
+    call: (api, request) => context.call(api, request, { node: nodeId }),
+  };
+  if (!await hasDefaultReset(broker, groupId)) return;
+  const problem = `${describeConfig(groupId)} has not reached node ${nodeId}`;
+  throw createInferredError(ErrorCode.REQUEST_TIMED_OUT, problem);
+}
+
+function describeConfig(groupId: string): string {
+  return `the config ${RESET_CONFIG} of share group ${JSON.stringify(groupId)}`;
 }
 
 function addRefusalAdvice(error: ClientError): never {

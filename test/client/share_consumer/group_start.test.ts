@@ -94,25 +94,33 @@ describe("a new share group", () => {
     await site.untilEqual(() => `${worker.offsets(0)}`, "0,1", 60_000);
   });
 
-  for (const isSet of [false, true]) {
+  for (const setter of ["the worker", "an operator"]) {
     scenario(
-      `waits for a leader that lacks the config, whoever has set it: ${isSet}`,
+      `fetches from no leader that lacks the config which ${setter} has set`,
       async (site) => {
-        if (isSet) await configure(site);
+        if (setter === "an operator") await configure(site);
         const catchUp = delayLeader(site);
-        const starting = start(site);
-        await site.sleep(20_000);
-        expect(site.count("ShareGroupHeartbeat")).toBe(0);
+        site.append(1, 1);
+        const worker = await start(site);
+        site.fail(READ, "REQUEST_TIMED_OUT", { times: 3 });
+        await site.sleep(15_000);
+        expect([worker.offsets(0), worker.offsets(1)]).toEqual([[], [0]]);
+        expect(worker.consumer.status().error!.message)
+          .toContain(`has not reached node ${site.cluster.findLeader("orders", 0)}`);
         catchUp();
-        expect((await starting).offsets()).toEqual([0, 1]);
+        await site.untilEqual(() => `${worker.offsets()}`, "0,1");
       },
     );
   }
 
-  scenario("names a leader that never shows the config", async (site) => {
-    delayLeader(site);
-    const { message } = await catchClientError(connect(site));
-    expect(message).toContain(`not reached node ${site.cluster.findLeader("orders", 0)}`);
+  scenario("keeps a config that the first broker it asks does not show yet", async (site) => {
+    await configure(site, { [RESET]: "latest" });
+    let count = 0;
+    site.on(DescribeConfigsServer, (request, next) => {
+      const resources = request.resources.map((it) => ({ ...it, resourceName: "unset" }));
+      return next(count++ === 0 ? { ...request, resources } : request);
+    });
+    expect((await start(site)).requests(SET)).toEqual([]);
   });
 
   for (const autoOffsetReset of [undefined, "earliest"] as const) {
