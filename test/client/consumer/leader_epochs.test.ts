@@ -87,6 +87,20 @@ describe("a position with an epoch that the leader has not reached", () => {
     });
   }
 
+  test("is given up in time, although rebalances keep taking its partition away", async (t) => {
+    appendKeys(t, "abcde");
+    t.cluster.offsets.commit("g", { ...P0, ...FOREIGN, metadata: "" });
+    const reader = await t.start(EAGER);
+    for (const _ of range(3)) {
+      await t.sleep(20_000);
+      const other = await t.connectConsumer({ ...EAGER, topics: [/^none/] });
+      await t.sleep(5_000);
+      await other.close();
+    }
+    expect(reader.consumer.metrics().rebalances).toBeGreaterThan(3);
+    expect(reader.offsets()).toEqual(range(5));
+  });
+
   test("is not used if the group has committed it", async (t) => {
     appendKeys(t, "abcde");
     t.cluster.offsets.commit("g", { ...P0, ...FOREIGN, metadata: "" });
@@ -125,7 +139,6 @@ describe("a position with an epoch that the leader has not reached", () => {
     t.setCommitted(5);
     const consumer = await t.connectConsumer({ ...MANUAL, partitions: [P0] });
     consumer.seek(P0, FOREIGN);
-    await t.sleep(30_000);
     await consumer.commit();
     expect(t.committed()).toBe(0);
   });

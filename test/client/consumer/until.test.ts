@@ -83,6 +83,15 @@ describe('until "end"', () => {
     expect(reader.offsets()).toEqual(range(4));
   });
 
+  test("starts at a time behind the transaction", async (t) => {
+    const timestamp = Date.now() + 60_000;
+    t.cluster.appendRecords("orders", [{ value: "late", timestamp }]);
+    const reading = t.readAll({ from: new Date(timestamp) });
+    await t.sleep(1_000);
+    appendTransactions(t, "C");
+    expect(await reading).toEqual([5]);
+  });
+
   test('has the same end as from: "end"', async (t) => {
     expect(await t.readAll({ from: "end" })).toEqual([]);
   });

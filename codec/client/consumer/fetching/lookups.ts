@@ -35,6 +35,11 @@ type Partitions = readonly FetchingPartition[];
 export class Lookups {
   readonly #components: FetchComponents;
   readonly #responses: Responses;
+  /**
+   * Since when each partition's leader has lacked the epoch of its position. It outlasts the
+   * assignment, or frequent rebalances would keep the partition waiting for ever.
+   */
+  readonly #missingEpochs = new Map<string, { state: string; sinceMs: number }>();
 
   constructor(components: FetchComponents, responses: Responses) {
     this.#components = components;
@@ -68,10 +73,14 @@ export class Lookups {
   /** Looks up the offset that each partition is waiting for: its start, its end, or a time. */
   findPositions(nodeId: number, partitions: Partitions): Promise<void> {
     const { context, positions } = this.#components;
+    // For `until: "end"`, a time can lie behind an open transaction. That takes a request of its own.
+    const timed = partitions.filter(({ lookup }) => lookup!.type === "time");
+    const level = context.settings.until && timed.length > 0 ? getEndLevel(context) : undefined;
+    if (level !== undefined) partitions = timed;
     const queries = partitions.map(({ topic, partition, replicas: { leaderEpoch }, lookup }) => (
       { topic, partition, leaderEpoch, timestamp: positions.getTimestamp(lookup!) }
     ));
-    const sending = listOffsets(context, { node: nodeId }, queries);
+    const sending = listOffsets(context, { node: nodeId }, queries, undefined, level);
     return this.#apply(partitions, sending, (partition, found) => {
       positions.handleLookupResult(partition, found);
       // Let the other partitions fetch between the two lookups of an offset reset.
@@ -113,7 +122,10 @@ export class Lookups {
       // The broker may be a former leader that has not noticed its successor, so wait for newer
       // metadata. If none comes, the position is from another log.
       const nowMs = context.clock.nowMs();
-      const sinceMs = replicas.noteMissingEpoch(nowMs);
+      const state = `${partition.position} ${fetchEpoch} ${replicas.leaderEpoch}`;
+      const known = this.#missingEpochs.get(partition.key);
+      const sinceMs = known?.state === state ? known.sinceMs : nowMs;
+      this.#missingEpochs.set(partition.key, { state, sinceMs });
       if (nowMs >= sinceMs + context.settings.defaultApiTimeoutMs) {
         return positions.handleForeignEpoch(partition);
       }
@@ -148,13 +160,15 @@ export class Lookups {
     // full buffer or a provisional position, which needs no Fetch at the moment.
     const isProgress = (it: FetchingPartition) =>
       !waits.findError(it) || isFull(it) || it.isProvisional;
-    const onResult = (it: FetchingPartition, end: EpochOffset) =>
+    const short: FetchingPartition[] = [];
+    const onResult = (it: FetchingPartition, end: EpochOffset) => {
       positions.handleLogEnd(it, end.offset);
+      if (end.offset < (it.stopOffset ?? 0n)) short.push(it);
+    };
     await this.#apply(partitions, sending, onResult, isProgress);
     // If the log now ends before the offset at which `until` stops, stop at the new end. That is
     // safe because ListOffsets reports a lower end only if the records are really gone (KIP-207).
     // It takes a second request, because the first may have stopped at an open transaction.
-    const short = partitions.filter(({ end, stopOffset = 0n }) => (end.offset ?? 0n) < stopOffset);
     if (short.length === 0) return;
     const [queries, level] = [short.map(toEndQuery), getEndLevel(context)];
     const checking = listOffsets(context, { node: nodeId }, queries, undefined, level);
