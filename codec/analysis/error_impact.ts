@@ -92,8 +92,8 @@ const RETRIABLE: readonly Entry[] = [
   [["LISTENER_NOT_FOUND"], "Configure the listener that this client uses on every broker."],
   [
     ["NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND"],
-    "Bring the missing replicas back in sync. min.insync.replicas should be lower than the " +
-    "replication factor, so that one broker can be offline.",
+    "Bring any missing replicas back in sync. With more replicas than min.insync.replicas, one " +
+    "broker can be offline. In a transaction, also check whether its coordinator is moving or down.",
   ],
   [
     ["REQUEST_TIMED_OUT", "NETWORK_EXCEPTION"],

@@ -43,7 +43,11 @@ describe("checkCluster's topic steps", () => {
     scenario(
       `judge min.insync.replicas above the replicas on ${release ?? "4.4"}`,
       async (site) => {
-        expect((await check(site, ORDERS)).kinds).toEqual(kinds);
+        const result = await check(site, ORDERS);
+        expect(result.kinds).toEqual(kinds);
+        expect(result.text.match(/Add replicas|\blower/gi)).toEqual(
+          release ? ["Add replicas"] : null,
+        );
       },
       {
         ...release && runRelease(release),

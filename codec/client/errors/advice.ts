@@ -85,8 +85,9 @@ const BY_REASON: { readonly [Reason in ClientErrorReason]?: string } = /* @__PUR
 }))();
 
 const CHECK_ACLS = "Check the ACLs of this client's principal.";
+/** A broker also returns NOT_ENOUGH_REPLICAS if it cannot reach a transaction's coordinator (KIP-890). */
 const CHECK_REPLICAS =
-  "The partition has fewer in-sync replicas than the topic's min.insync.replicas. Bring back the brokers whose replicas are out of sync, or lower that setting.";
+  "Check whether the partition has fewer in-sync replicas than the topic's min.insync.replicas. Bring back any broker that is out of sync. In a transaction, also check whether its coordinator is moving or down.";
 
 /**
  * The advice for Kafka error codes. It takes precedence over the advice for the error's reason. For

@@ -165,7 +165,7 @@ describe("error-responses", () => {
   it("reports an error that repeats, with advice for its code", async () => {
     expect(await stageErrors(ErrorCode.NOT_ENOUGH_REPLICAS, 12).findProblems()).toMatchObject([{
       title: 'Client "app" received NOT_ENOUGH_REPLICAS 12 times for topic "orders"',
-      advice: expect.stringContaining("min.insync.replicas"),
+      advice: expect.stringMatching(/^(?!.*lower).*more replicas than min.insync.replicas/),
     }]);
   });
 

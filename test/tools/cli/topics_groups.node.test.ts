@@ -75,7 +75,9 @@ describe("kafka-wire topics", () => {
     expect((await print("topics safe"))[1]).toMatch(/ below min.insync.replicas=2$/);
     const produce = `produce -t safe -b ${cluster.bootstrapServers} --command-property retries=1`;
     expect((await runCli(produce.split(" "), { "-": new TextEncoder().encode("a") })).err)
-      .toMatch(/NOT_ENOUGH_REPLICAS.* the topic's min.insync.replicas\. Bring back/);
+      .toMatch(
+        /NOT_ENOUGH_REPLICAS.* the topic's min.insync.replicas\. Bring back(?!.*lower).*coordinator/,
+      );
 
     cluster.injectFault({
       kind: "error",
