@@ -37,6 +37,8 @@ export interface PodPartition {
   readonly partition: number;
   /** The broker IDs of the replicas, starting with the preferred leader. */
   readonly replicas: readonly number[];
+  /** Those of `replicas` that a running reassignment will remove. Only an audit uses it. */
+  readonly removingReplicas?: readonly number[] | undefined;
   /** The current leader, or -1 if there is none. Defaults to the first replica. */
   readonly leader?: number | undefined;
   /** The in-sync replicas. Defaults to all replicas. */

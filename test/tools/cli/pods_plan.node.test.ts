@@ -31,7 +31,7 @@ const MIXED = { name: "orders", assignments: [[1, 2, 6], [1, 2, 3]] };
 
 async function runPods(line: string, f: Uint8Array, io?: Parameters<typeof runCli>[2]) {
   const result = await runCli(["pods", "--canary-interval", "2", ...line.split(" ")], { f }, io);
-  const moves: { partition: number; replicas: number[] }[] = result.out.startsWith("{")
+  const moves: { partition: number; replicas: number[] }[] = result.out.startsWith('{"version"')
     ? JSON.parse(result.out).partitions
     : [];
   return { ...result, moves };
@@ -100,6 +100,25 @@ describe("a plan for a live cluster", () => {
       .toMatchObject({ status: 1, out: "", err: expect.stringContaining("is running") });
     const { out } = await run();
     expect([out.includes("is running"), out.includes("--plan")]).toEqual([true, false]);
+  });
+
+  it("is not made while replicas are moving, which the audit does not count twice", async () => {
+    const { cluster, dialer, run } = setUp("abcabc", {
+      brokers: Array(7).fill({}),
+      topics: [{ name: "orders", assignments: [[1, 2, 3], [1, 2, 3]] }],
+    });
+    cluster.stop(7);
+    await using admin = await connectAdmin({ dialer, bootstrapServers: "broker-1:9092" });
+    const topics = [{ name: "orders", partitions: [{ partitionIndex: 1, replicas: [4, 5, 7] }] }];
+    throwOnError(await admin.call(AlterPartitionReassignments, { topics }));
+    const audit = (line = "") => run(`--pod ${CANARY}=7 --fail-on error ${line}`);
+    // The audit still fails, because a rollout waits for it to pass.
+    const { status, out } = await audit();
+    expect([status, out.match(/LEAK|UNDERSIZED|replicas are moving/g)])
+      .toEqual([1, ["LEAK", "replicas are moving"]]);
+    expect((await audit("--ndjson")).out.match(/LEAK|UNDERSIZED/g)).toEqual(["LEAK"]);
+    cluster.stop(6);
+    expect((await audit()).out).toContain("(needs 3)");
   });
 
   for (const change of ["ends", "begins"]) {

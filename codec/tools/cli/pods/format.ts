@@ -16,7 +16,8 @@ export interface Canaries {
   readonly pod: string;
 }
 
-export const REASSIGNING = "A reassignment is running. Plan when it has finished.";
+export const REASSIGNING =
+  "A reassignment is running, so replicas are moving. Plan when it has finished.";
 
 const MAX_LISTED = 8;
 const MAX_LISTED_ISSUES = 20;

@@ -19,7 +19,7 @@ import { REASSIGNING } from "./format.ts";
 
 /**
  * Returns the brokers and topics of the cluster that the arguments name. With `--canary-interval`,
- * it also finds the cordoned brokers, and any `obstacle` to a plan.
+ * it also finds the replicas that are being removed, the cordoned brokers, and any `obstacle` to a plan.
  */
 export function readLiveCluster(
   args: Arguments,
@@ -32,37 +32,44 @@ export function readLiveCluster(
       reader.retry(() => fetchCluster(reader, names)).catch((error) => {
         throw addContext("read the pods", error);
       });
-    if (!args.has("canary-interval") || args.has("ndjson")) return { cluster: await read() };
+    if (!args.has("canary-interval")) return { cluster: await read() };
     let obstacle: string | undefined;
     const ask = <Result>(question: string, attempt: () => Promise<Result>) =>
       reader.retry(attempt).catch((error) => {
         obstacle ??= addContext(`find out ${question}`, error).message;
       });
-    const checkIdle = async () => {
-      if (
-        obstacle || !await ask("whether a reassignment is running", () => isReassigning(reader))
-      ) return;
-      obstacle = REASSIGNING;
-    };
+    const askForMoves = async () =>
+      !obstacle && await ask("whether a reassignment is running", () => listMoves(reader)) || [];
     // Ask on both sides, because a reassignment can end or begin while the replicas are being read.
-    await checkIdle();
+    const earlier = await askForMoves();
     const cluster = await read();
-    await checkIdle();
+    const removals = new Map([...earlier, ...await askForMoves()]);
+    if (removals.size > 0) obstacle = REASSIGNING;
+    const topics = cluster.topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map((it) => ({
+        ...it,
+        removingReplicas: removals.get(`${name}-${it.partition}`),
+      })),
+    }));
     const brokers = await Promise.all(cluster.brokers.map(async (broker) => {
-      if (obstacle || broker.isFenced) return broker;
+      if (obstacle || broker.isFenced || args.has("ndjson")) return broker;
       const question = `whether broker ${broker.id} is cordoned`;
       return { ...broker, isCordoned: !!await ask(question, () => isCordoned(reader, broker.id)) };
     }));
-    return { cluster: { ...cluster, brokers }, obstacle };
+    return { cluster: { ...cluster, brokers, topics }, obstacle };
   });
 }
 
-async function isReassigning(caller: Caller): Promise<boolean> {
+/** Returns each partition that is being reassigned, with the replicas that it will lose. */
+async function listMoves(caller: Caller): Promise<(readonly [string, readonly number[]])[]> {
   const request = { timeoutMs: caller.remainingMs, topics: null };
   const { topics } = throwOnError(
     await caller.call(ListPartitionReassignments, request, "controller"),
   );
-  return topics.some(({ partitions }) => partitions.length > 0);
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.map((it) => [`${name}-${it.partitionIndex}`, it.removingReplicas] as const)
+  );
 }
 
 /** A log directory with an error is offline, and takes no replica either. */

@@ -10,7 +10,7 @@ import {
 import { CliError, ExitStatus } from "../errors.ts";
 import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
-import { formatImpossibleMoves, formatPlanGaps } from "./format.ts";
+import { formatImpossibleMoves, formatPlanGaps, REASSIGNING } from "./format.ts";
 
 type PlanOptions = Parameters<typeof planReassignment>[0];
 
@@ -61,6 +61,7 @@ export function adviseOnPlan(
   { obstacle }: PlanLimits,
   findings: readonly PodFinding[],
 ): string[] {
+  if (obstacle === REASSIGNING) return ["", obstacle];
   if (!findings.some(({ code }) => code === "LEAK" || code === "SPILL")) return [];
   if (obstacle) return ["", obstacle];
   try {
