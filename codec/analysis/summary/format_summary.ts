@@ -66,7 +66,9 @@ function formatTotals(summary: CaptureSummary): string[] {
     apis.reduce((total, api) => total + api[field], 0);
   const lines: string[][] = [[
     ...packets > 0 ? [formatCount(packets, "packet"), formatCount(bytes, "byte")] : [],
-    ...start && end ? [`${formatDuration(elapsedMs(start, end))} from ${formatDate(start)}`] : [],
+    ...start && end
+      ? [`${formatMilliseconds(elapsedMs(start, end))} from ${formatDate(start)}`]
+      : [],
   ]];
   if (lostPackets > 0) {
     lines.push([`${formatCount(lostPackets, "packet")} dropped by the capture tool`]);
@@ -138,7 +140,7 @@ function listApiNotes(api: ApiSummary): string[] {
 }
 
 function listTrafficNotes({ throttledMs, errors }: TrafficSummary): string[] {
-  const throttled = throttledMs > 0 ? [`throttled for ${formatDuration(throttledMs)}`] : [];
+  const throttled = throttledMs > 0 ? [`throttled for ${formatMilliseconds(throttledMs)}`] : [];
   return [...throttled, ...listErrors(errors)];
 }
 
@@ -311,7 +313,7 @@ function ifNonZero(count: number, label: string): string[] {
 /**
  * Returns `0.250 ms` or `12.5 s`. From one minute on, it returns two units, such as `2 h 5 min`.
  */
-function formatDuration(ms: number): string {
+function formatMilliseconds(ms: number): string {
   if (ms < 1000) return `${ms === 0 ? 0 : formatThreeDigits(ms)} ms`;
   if (ms < 60_000) return `${formatThreeDigits(ms / 1000)} s`;
   const seconds = Math.floor(ms / 1000);
