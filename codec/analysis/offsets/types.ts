@@ -52,7 +52,9 @@ export interface Progress {
   readsCommitted?: boolean;
   /** For a share group, the latest ShareFetch response that reached the end of its partitions. */
   shareSession?: Moment;
-  /** Whether several consumers fetch with one client ID on one host, which leaves no `position`. */
+  /** The ID of the latest response that has rejected its position with OFFSET_OUT_OF_RANGE. */
+  rejection?: number;
+  /** Whether its fetches may come from several consumers, which leaves no `position`. */
   isShared?: boolean;
   /** Whether the start of the log has passed offsets that it was not seen to receive. */
   mayBeOvertaken?: boolean;

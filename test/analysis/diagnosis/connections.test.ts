@@ -1,13 +1,15 @@
+import { describe, expect, it } from "vitest";
 import { ErrorCode } from "kafka-wire";
 import { all, describeCases, type Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
 import {
   BROKER,
+  diagnose,
   every,
   type Link,
   ONE,
   type ProduceOptions,
-  type Scenario,
+  Scenario,
   SECOND_BROKER,
 } from "./scenario.ts";
 
@@ -384,4 +386,27 @@ describeCases("inefficient-client", {
   "does not take connections that began before the capture for a leak": [
     (s) => every(0.3, 20, 1).map((time) => s.resume().ping(time)),
   ],
+});
+
+describe("Too few drops for a finding", () => {
+  const UNANSWERED = "some had a request without a response";
+  for (
+    const [name, stage, reason] of [
+      ["that the client has closed", drop(1, lose("client", 0.1, 0.25)), UNANSWERED],
+      ["that the client has closed after idling", drop(1, lose("client", 2, 1.5)), UNANSWERED],
+      [
+        "that the broker has closed after acks=0",
+        drop(1, loseWrite("server", { acks: 0 })),
+        "the broker closed some",
+      ],
+    ] as const
+  ) {
+    it(`say what was seen of a connection ${name}`, async () => {
+      const scenario = new Scenario();
+      stage(scenario);
+      const { unchecked } = (await diagnose(scenario.toFile())).examined;
+      expect(unchecked.find(({ name }) => name === "connections")?.reason)
+        .toBe(`${reason}, but too few to show why`);
+    });
+  }
 });

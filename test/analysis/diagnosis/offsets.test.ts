@@ -7,7 +7,7 @@ import { registry } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
 import type { Stage } from "./cases.ts";
 import { Consumer } from "./consumer.ts";
-import { BROKER, every, ONE, Scenario } from "./scenario.ts";
+import { BROKER, diagnose, every, ONE, Scenario } from "./scenario.ts";
 
 async function summarize(stage: Stage, filter = ""): Promise<CaptureSummary> {
   const scenario = new Scenario();
@@ -271,4 +271,15 @@ describe("the lags of a summary", () => {
       ).toEqual(expected);
     });
   }
+});
+
+it("does not claim that two members that fetch a partition have one client ID", async () => {
+  const scenario = new Scenario();
+  const [a, b] = ["mailer-1", "mailer-2"].map((client) => new Consumer(scenario, { client }));
+  a!.fetchOffset(0.5, 0).fetch(1, 0, 10).commit(1.5, 10);
+  b!.fetchOffset(0.6, 0).fetch(2.5, 10, 20).commit(3, 15);
+  a!.fetch(4.5, 10, 30);
+  const { unchecked } = (await diagnose(scenario.toFile())).examined;
+  expect(unchecked.find(({ name }) => name === "offsets")?.reason)
+    .toBe("the fetches of a partition may come from several consumers");
 });
