@@ -45,6 +45,7 @@ const FLAWS = {
   "skipped": ["message", "had only the header decoded, and no error codes or other fields"],
   "unread": ["message", "had record batches that were not read"],
   "damaged": ["file", "had truncated or corrupt data"],
+  "stopped": ["file", "had more data when reading was stopped"],
   "log": ["place", "in the log could not be read"],
   "untimed": ["message", "had no timestamp, so delays cannot be seen"],
 } as const;
@@ -115,6 +116,7 @@ function findFlaw(event: CaptureEvent): Flaw | undefined {
     case "batch":
       return event.issues.length > 0 ? "log" : undefined;
     case "warning":
+      if (event.code === "stopped") return "stopped";
       if (event.code === "capture-truncated" || event.code === "capture-corrupt") return "damaged";
       return DAMAGE_CODES.includes(event.code) || event.code === "too-large" ? "log" : undefined;
     case "connection":

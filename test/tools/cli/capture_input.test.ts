@@ -109,6 +109,40 @@ describe("kafka-wire decode with a live pipe", () => {
   });
 });
 
+describe("Ctrl-C in the middle of an intact file", () => {
+  async function runUntilHalf(path: string, ...args: string[]) {
+    const bytes = await readFixture(path);
+    let interrupt = () => {};
+    async function* source() {
+      yield bytes.subarray(0, (bytes.length >> 1) + 1);
+      interrupt();
+      await new Promise(() => {});
+    }
+    const { out, err } = await runCli([...args, "f"], {
+      f: { source: source(), size: bytes.length },
+    }, {
+      onInterrupt: (listener) => interrupt = listener,
+    });
+    return (out + err).replace(/\s+/g, " ");
+  }
+
+  for (
+    const path of [
+      "broker-4.4/describe.pcap",
+      "incidents/poison-pill.pcap.gz",
+      "logs/orders-none-0/00000000000000000000.log",
+    ]
+  ) {
+    for (const command of ["decode", "decode --summary", "diagnose"]) {
+      it(`is no damage for ${command} ${path}`, async () => {
+        const text = await runUntilHalf(path, ...command.split(" "));
+        expect(text).toMatch(/reading was stopped/i);
+        expect(text).not.toMatch(/truncated|corrupt|damaged|incomplete batch|No problems/);
+      });
+    }
+  }
+});
+
 describe("kafka-wire decode with a log segment outside its directory", () => {
   const read = (directory: string) => readFixture(`logs/${directory}/00000000000000000000.log`);
 
