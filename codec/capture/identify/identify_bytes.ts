@@ -138,8 +138,8 @@ export async function identifyBytes(
     const caution = options.redact === false
       ? undefined
       : chooseCaution(match, named?.codec, search);
-    const event = { ...decodeMatch(match, caution, registry, own), id: i + 1 } as FrameEvent;
-    readings.push(await createReading(match, event, registry, own));
+    const event = await decodeMatch(match, caution, registry, own);
+    readings.push(createReading(match, { ...event, id: i + 1 } as FrameEvent));
   }
   return readings;
 }
@@ -212,12 +212,12 @@ async function readAsBatch(
 }
 
 /** Decodes the bytes as a match says, with offsets that refer to the bytes as they were given. */
-function decodeMatch(
+async function decodeMatch(
   { probe, versions, source }: Match,
   caution: Caution | undefined,
   registry: Registry,
   options: CaptureOptions,
-): FrameDraft {
+): Promise<FrameDraft> {
   const { framing: { frame, added }, codec, version, headerVersion, bodyStart } = probe;
   const header: Mutable<ApiHeader> = readHeader(probe);
   if (caution && isClientIdSuspect(probe)) delete header.clientId;
@@ -245,6 +245,10 @@ function decodeMatch(
   if (showsSecret(0, Infinity)) {
     if (showsSecret(CLIENT_ID_START, event.bodyStart)) delete header.clientId;
     redactEvent(event, undefined, "body");
+  }
+  // Records can be shown only in the `rawBytes` that the decoder has made, so these are cut last.
+  if (event.kind === "message") {
+    Object.assign(event, await openBatches(event as MessageEvent, registry, options));
   }
   if (codec && !hasHeader(codec)) event.apiName = codec.name;
   event.rawBytes = event.rawBytes!.subarray(added);
@@ -284,15 +288,7 @@ function explainHeader({ framing: { frame, added }, codec, headerVersion, mistak
   return { mistakes: [...mistakes, mistake], headerFailure };
 }
 
-async function createReading(
-  { versions, source }: Match,
-  decoded: FrameEvent,
-  registry: Registry,
-  options: CaptureOptions,
-): Promise<Reading> {
-  const event = decoded.kind === "message"
-    ? await openBatches(decoded, registry, options)
-    : decoded;
+function createReading({ versions, source }: Match, event: FrameEvent): Reading {
   const { name, mistakes } = event.reading!;
   const problems = [...mistakes, ...listBodyProblems(event)];
   return { name, versions, isGuess: source === "guess", problems, event };

@@ -78,7 +78,7 @@ export interface SessionApi {
   findRecord(nodeId: number | null): number;
   getRecord(index: number): RecordContents;
   /** Turns on `showRecords` for the events that are selected from now on. */
-  showRecords(): void;
+  showRecords(): Promise<void>;
   /** Returns filter expressions for a field, or for the event if no field applies. */
   suggestFilters(id: number, nodeId?: number): readonly string[];
   exportEvent(id: number, format: ExportFormat): Promise<ExportedFile>;

@@ -1,7 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { EventFormatter } from "kafka-wire/analysis";
-import type { CaptureEvent } from "kafka-wire/capture";
-import { ApiKey, ConfigRecordCodec } from "kafka-wire/messages";
+import {
+  type CaptureEvent,
+  identifyBytes,
+  type MessageEvent,
+  openBatches,
+} from "kafka-wire/capture";
+import { ApiKey, ConfigRecordCodec, registry } from "kafka-wire/messages";
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { BYTES, leaks, SECRET } from "../../fuzz/hostile/secrets.ts";
 import { concat } from "../../support/bytes.ts";
@@ -223,6 +228,32 @@ describe("The bytes of a frame show what its event shows", () => {
     );
     expect(toText(produce!.rawBytes) + toText(fetch!.rawBytes)).not.toContain(SECRET);
     expect(toText(fetch!.rawBytes)).toContain("paid");
+  });
+
+  it("but not for a batch that has a harmless record and a credential", async () => {
+    const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: SECRET };
+    const values = [ascii("paid"), encodeMetadataRecord(ConfigRecordCodec, config, 0)];
+    for (const ordered of [values, values.toReversed()]) {
+      const records = ordered.map((value) => ({ timestamp: 1n, value }));
+      const frame = produceRecordsRequest(1, 9, encodePlainBatch({ records }));
+      const [event] = await decode({ showRecords: true }, ["request", frame]);
+      const [reading] = await identifyBytes(frame.subarray(4), registry, { showRecords: true });
+      for (const shown of [event!, reading!.event!]) {
+        expect(shown).toHaveProperty(
+          ["records", 0, "batches", 0, "records", ordered.indexOf(values[0]!), "value"],
+          values[0],
+        );
+        expect(toText(shown.rawBytes)).not.toContain(SECRET);
+      }
+    }
+  });
+
+  it("for the records of a reading, which can be opened again", async () => {
+    const bytes = produceRecordsRequest(1, 9, createBatch("paid")).subarray(4);
+    const [reading] = await identifyBytes(bytes, registry, { showRecords: true });
+    const event = reading!.event as MessageEvent;
+    expect(event.rawBytes).toEqual(bytes);
+    expect(await openBatches(event, registry, { showRecords: true })).toEqual(event);
   });
 });
 

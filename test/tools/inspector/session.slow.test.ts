@@ -4,8 +4,12 @@ import { readFileSync } from "node:fs";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import type { CaptureSummary } from "kafka-wire/analysis";
-import { ApiKey, ErrorCode } from "kafka-wire/messages";
-import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
+import { ApiKey, ConfigRecordCodec, ErrorCode } from "kafka-wire/messages";
+import {
+  encodeBatch,
+  encodeMetadataRecord,
+  encodePlainBatch,
+} from "../../../codec/protocol/records/mod.ts";
 import { createPayloadView } from "../../../codec/tools/inspector/page/payload.ts";
 import {
   ALL_EVENTS,
@@ -834,6 +838,50 @@ it("A gzipped file without contents gets a message", async () => {
   expect((await show(gzipSync(""))).error).toMatch(/empty/);
 });
 
+describe("The bytes of a log segment with showRecords", () => {
+  const config = { resourceType: 4, resourceName: "1", name: "ssl.key.password", value: "hunter2" };
+  const toBatch = (...values: Uint8Array[]) =>
+    encodePlainBatch({ records: values.map((value) => ({ timestamp: 1n, value })) });
+  const readBytes = async (segment: Uint8Array, showRecords: boolean) => {
+    const session = await openSession(segment, { showRecords });
+    await session.selectEvent(listRows(session).at(-1)!.id);
+    const bytes = session.getBytes(0, segment.length);
+    const text = String.fromCharCode(...bytes.map(({ value }) => value));
+    return { hasValue: text.includes("paid"), isMasked: bytes.at(-1)!.isRedacted };
+  };
+  const MASKED = { hasValue: false, isMasked: true };
+
+  it("show a batch whose records are shown", async () => {
+    const segment = toBatch(utf8("paid"));
+    expect(await readBytes(segment, true)).toEqual({ hasValue: true, isMasked: false });
+    expect(await readBytes(segment, false)).toEqual(MASKED);
+  });
+
+  it("mask a batch that has a password, or is corrupt", async () => {
+    const secret = encodeMetadataRecord(ConfigRecordCodec, config, 0);
+    expect(await readBytes(toBatch(utf8("paid"), secret), true)).toEqual(MASKED);
+    expect(await readBytes(toBatch(utf8("paid")).fill(7, 17, 21), true)).toEqual(MASKED);
+  });
+});
+
+for (const name of ["00000000000000000000 (1).timeindex", "copy.index", "a.txnindex"]) {
+  it(`${name} is refused by its extension, as by the CLI`, async () => {
+    const bytes = new Uint8Array(12).fill(1, 11);
+    let error: string | undefined;
+    await new Session(OPTIONS, (progress) => error = progress.error).read(new File([bytes], name));
+    expect(error).toMatch(/^It is an? .*index/);
+    expect((await runCli(["decode", name], { [name]: bytes })).err).toMatch(/it is an? .*index/);
+  });
+}
+
+it("A skip after OFFSET_OUT_OF_RANGE has that response among its evidence", async () => {
+  const session = await openSession(readCapture("incidents/offset-out-of-range.pcap.gz"));
+  expect(session.getFindings().findings[0]!.evidence).toMatchObject([
+    { id: 34, notes: expect.stringContaining("OFFSET_OUT_OF_RANGE") },
+    { id: 37 },
+  ]);
+});
+
 describe("Stop", () => {
   const ids = Array.from({ length: 6_000 }, (_, i) => i);
   const file = createCapture(
@@ -864,6 +912,18 @@ describe("Stop", () => {
       });
     }
   }
+
+  it("refuses to export a connection whose end has not been read", async () => {
+    const session = new Session(OPTIONS, ({ phase, eventCount }) => {
+      if (phase !== "reading" || eventCount === 0 || early) return;
+      early = session.exportEvent(2, "pcapng").catch(String);
+      session.cancel();
+    });
+    let early: Promise<unknown> | undefined;
+    await session.read(new Blob([new Uint8Array(file)]));
+    expect(await early).toMatch(/has not been read. The file is still being read/);
+    await expect(session.exportEvent(2, "pcapng")).rejects.toThrow("Reading was stopped");
+  });
 
   it("leaves the summary of a segment's first part, with a note", async () => {
     const session = new Session(OPTIONS, ({ phase }) => phase === "reading" && cancel());

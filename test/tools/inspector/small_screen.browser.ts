@@ -2,7 +2,7 @@
 
 import { expect } from "vitest";
 import { eventually } from "../../interop/eventually.ts";
-import { captureResponses, node } from "../cli/pod_fixtures.ts";
+import { captureResponses, metadataLog, node, registerBroker } from "../cli/pod_fixtures.ts";
 import { browserTest, openInspector, ORDERS_LOG, REGISTRATION_CAPTURE } from "./inspector_page.ts";
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -86,4 +86,14 @@ browserTest("The filter says that it needs Enter until its text is applied", asy
   expect(await hint.isVisible()).toBe(true);
   await inspector.page.press("#filter", "Enter");
   await hint.waitFor({ state: "hidden" });
+});
+
+browserTest("In a narrow window, the notes of a report wrap and its tables do not", async () => {
+  const inspector = await openInspector({ viewport: { width: 380, height: 700 } });
+  await inspector.drop({ name: "log", bytes: metadataLog(registerBroker(1, "canary-broker")) });
+  await inspector.page.click("#tab-pods");
+  const measure = async (hasText: string) =>
+    (await inspector.page.locator("#panel-pods pre", { hasText }).boundingBox())!.width;
+  expect(await measure("To audit canary placement")).toBeLessThan(380);
+  expect(await measure("leaders")).toBeGreaterThan(380);
 });

@@ -229,8 +229,8 @@ export class Actions {
     this.store.update({ options: { ...options, showRecords: true } });
     for (const { id, options } of sources) {
       this.#updateSource(id, { options: { ...options, showRecords: true } });
-      void this.#worker.call(id, "showRecords");
     }
+    await Promise.allSettled(sources.map(({ id }) => this.#worker.call(id, "showRecords")));
     if (details) await this.loadDetails(details.id);
   }
 

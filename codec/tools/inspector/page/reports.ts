@@ -17,7 +17,9 @@ export function setUpReportTabs(actions: Actions): void {
     if (!progress || (tab !== "summary" && tab !== "pods")) return;
     if (tab === previous.tab && progress === getCurrentSource(previous)?.progress) return;
     const lines = await actions.call(METHODS[tab]).catch((error: Error) => [error.message]);
-    const sections = lines.join("\n").split("\n\n").map((text) => createElement("pre", {}, text));
+    // A section that is aligned with spaces, such as a table, scrolls. Any other wraps.
+    const sections = lines.join("\n").split("\n\n")
+      .map((text) => createElement("pre", text.includes("  ") ? {} : { class: "prose" }, text));
     byId(`panel-${tab}`).replaceChildren(...sections);
   });
 }

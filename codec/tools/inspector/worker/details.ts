@@ -265,7 +265,7 @@ function describeLogEvent(
   index: EventIndex,
   row: number,
   batchRow: number,
-  { batch, records, bytes }: DecodedBatch,
+  { batch, records, bytes, isMasked }: DecodedBatch,
 ): DecodedEvent {
   const { id, title } = formatRow(index, row);
   const logOffset = index.columns.logOffset.get(row);
@@ -281,8 +281,7 @@ function describeLogEvent(
   ]);
   const headerSize = getBatchHeaderSize(batch);
   const annotations: ByteAnnotations = {
-    // A batch event has no `bytes` if it is redacted.
-    classifyByte: (offset) => ({ role: "value", isRedacted: offset >= headerSize && !batch.bytes }),
+    classifyByte: (offset) => ({ role: "value", isRedacted: isMasked && offset >= headerSize }),
     describeByte: (offset) => offset < headerSize ? "batch header" : "records",
   };
   const details: EventDetails = {

@@ -4,7 +4,7 @@
 import type { FrameEvent } from "../../../analysis/event_fields.ts";
 import type { CaptureEvent, LogBatchEvent, LogRecordEvent } from "../../../capture/event.ts";
 import { KafkaTracker } from "../../../capture/kafka/kafka_tracker.ts";
-import { openBatches } from "../../../capture/kafka/record_sets.ts";
+import { isShown, openBatches } from "../../../capture/kafka/record_sets.ts";
 import { ASTERISK, redactEvent } from "../../../capture/kafka/redaction.ts";
 import { METADATA_TOPIC } from "../../../capture/kafka/topic_names.ts";
 import type { CaptureOptions } from "../../../capture/options.ts";
@@ -29,11 +29,13 @@ export interface DecodedFrame {
   readonly limits: CaptureOptions["limits"];
 }
 
-/** A decoded batch of a log segment. Its bytes are redacted unless redaction is off. */
+/** A decoded batch of a log segment. */
 export interface DecodedBatch {
   readonly batch: LogBatchEvent;
   readonly records: readonly LogRecordEvent[];
   readonly bytes: Uint8Array;
+  /** Whether `bytes` is masked after the batch's header. */
+  readonly isMasked: boolean;
 }
 
 /** The tracker's connection for the frame. */
@@ -127,11 +129,14 @@ export class EventReader {
       if (event.kind === "record") records.push(event);
     }
     if (!batch) return undefined;
-    const shown = this.#redact ? bytes.slice().fill(ASTERISK, getBatchHeaderSize(batch)) : bytes;
+    // As in a frame, the bytes are shown if every record has been read and is shown.
+    const isHarmless = this.#options.showRecords && !batch.issues.length && isShown({ records });
+    const isMasked = this.#redact && !isHarmless;
+    const shown = isMasked ? bytes.slice().fill(ASTERISK, getBatchHeaderSize(batch)) : bytes;
     // Decoded alone, the batch is at byte 0. The index has the issues with its place in the file.
     const texts = this.#index.columns.notes.get(row).split("\n");
     const issues = batch.issues.map((issue, i) => ({ ...issue, what: texts[i] || issue.what }));
-    return { batch: { ...batch, issues }, records, bytes: shown };
+    return { batch: { ...batch, issues }, records, bytes: shown, isMasked };
   }
 
   /** Returns the bytes of a row up to the first missing one. They are not redacted. */

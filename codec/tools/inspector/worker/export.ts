@@ -16,9 +16,7 @@ const FILE_EXTENSIONS = { hex: "hex.txt", c: "c", typescript: "ts" } as const;
 const MAX_CONNECTION_MIB = 64;
 /** The TCP payload of a full Ethernet packet. */
 const SEGMENT_BYTES = 1_460;
-/** The endpoints of a source without packets, such as pasted bytes. */
-const DEFAULT_CLIENT = { address: "10.0.0.1", port: 40_000 };
-const DEFAULT_SERVER = { address: "10.0.0.2", port: 9_092 };
+const NOT_WHOLE = "Only a whole connection can be exported, and";
 
 /** Exports the frame of a row as text. */
 export async function exportFrameFile(
@@ -39,22 +37,33 @@ export async function exportFrameFile(
 /**
  * Exports the connection of a row as pcapng. It must be whole, because a reader takes the times and
  * boundaries of the frames around a gap from the original packets, which synthetic ones cannot repeat.
+ *
+ * @param whyUnread Why the index lacks the rest of the source, if it does.
  */
 export async function exportConnectionFile(
   index: EventIndex,
   reader: EventReader,
   selectedRow: number,
+  whyUnread: string | undefined,
 ): Promise<ExportedFile> {
   const connection = index.columns.connection.get(selectedRow);
   const rows = [...Array(index.length).keys()].filter((row) =>
-    index.columns.connection.get(row) === connection && !index.isNested(row) &&
-    (row === selectedRow || !index.readings.has(row)) // Readings repeat the same bytes.
+    index.columns.connection.get(row) === connection && !index.isNested(row)
   );
+  const changes = rows.map((row) => index.storedEvents.get(row))
+    .filter((event) => event?.kind === "connection");
+  const [start] = changes;
+  if (!start?.client || !start.server) {
+    throw new Error("Bytes without packets have no connection to export. Export single frames.");
+  }
+  if (whyUnread && !changes.some(({ state }) => isFinalState(state))) {
+    throw new Error(`${NOT_WHOLE} the end of this one has not been read. ${whyUnread}`);
+  }
   const incomplete = rows.find((row) => lacksFrames(index, row));
   if (incomplete !== undefined) {
     const id = index.columns.id.get(incomplete);
     throw new Error(
-      `Only a whole connection can be exported, and event ${id} shows that a part of this one ` +
+      `${NOT_WHOLE} event ${id} shows that a part of this one ` +
         "was not captured or not read. Export single frames, or use tshark, which masks nothing.",
     );
   }
@@ -63,13 +72,11 @@ export async function exportConnectionFile(
       `Cannot export a connection larger than ${MAX_CONNECTION_MIB} MiB. Use tshark instead.`,
     );
   }
-  const start = rows.map((row) => index.storedEvents.get(row))
-    .find((event) => event?.kind === "connection");
-  const ends = [start?.client ?? DEFAULT_CLIENT, start?.server ?? DEFAULT_SERVER] as const;
+  const ends = [start.client, start.server] as const;
   const blocks = [encodeFileHeader("Exported from a decoded connection.")];
   const writer = new ConnectionWriter({ number: 0, ends }, SEGMENT_BYTES, (it) => blocks.push(it));
-  let time = start?.time ?? { seconds: 0, nanoseconds: 0 };
-  if (start?.state !== "midstream") {
+  let time = start.time ?? { seconds: 0, nanoseconds: 0 };
+  if (start.state !== "midstream") {
     writer.connect(time);
     writer.accept(time);
   }

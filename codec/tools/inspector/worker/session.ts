@@ -12,7 +12,6 @@ import {
   isDamagedBeyondReading,
 } from "../../../analysis/summary/skipped.ts";
 import { Summary } from "../../../analysis/summary/summary.ts";
-import { wrap } from "../../../analysis/text/strings.ts";
 import { Traffic } from "../../../analysis/traffic/traffic.ts";
 import { Unread } from "../../../analysis/traffic/unread.ts";
 import { formatCount } from "../../../capture/format.ts";
@@ -21,7 +20,7 @@ import { parseMessageName } from "../../../capture/identify/identify_bytes.ts";
 import { KeyLog } from "../../../capture/tls/key_log.ts";
 import { elapsedMs } from "../../../capture/time.ts";
 import { registry } from "../../../protocol/catalog/registry.ts";
-import { identifyLogFile } from "../../../protocol/records/log_file.ts";
+import { identifyFile } from "../../file_names.ts";
 import { MIN_PERIOD_SECONDS, TABS } from "../protocol.ts";
 import type {
   AnnotatedByte,
@@ -76,8 +75,8 @@ const EVENTS_PER_PROGRESS_CHECK = 4_096;
 /** Bounds the index, because a small log segment can hold millions of compressed records. */
 const MAX_RECORD_ROWS = 1_000_000;
 const MAX_FINDINGS = 100;
-const REPORT_WIDTH = 100;
 const STOPPED = "Reading was stopped, so only a part of the file was read.";
+const STILL_READING = "The file is still being read.";
 const FILTER_STOPPED = "Filtering was stopped, so this list is partial. Apply the filter again.";
 const HEADERS_ONLY_NOTICE =
   "Only headers were decoded, so there is no diagnosis, and no error codes, groups or topics. " +
@@ -145,7 +144,7 @@ export class Session implements SessionApi {
   async read(data: Source, keyLogs: readonly Blob[] = []): Promise<void> {
     const fileName = data instanceof File ? data.name : "FILE";
     try {
-      const logFile = identifyLogFile(fileName);
+      const logFile = identifyFile(fileName);
       if (logFile && !logFile.hasRecords) {
         throw new Error(`It is ${logFile.what}. Open a .log or .checkpoint file instead.`);
       }
@@ -267,8 +266,13 @@ export class Session implements SessionApi {
     return describeRecord(record, this.#options.showRecords);
   }
 
-  showRecords(): void {
+  async showRecords(): Promise<void> {
     this.#options = { ...this.#options, showRecords: true };
+    if (!this.#isIdentified) return;
+    // Any other frame is decoded when it is selected, but the index keeps readings with their masks.
+    for await (const event of decodeSource(this.#source, this.#options, () => true)) {
+      if ("reading" in event) this.#index.readings.set(this.#index.findRow(event.id), event);
+    }
   }
 
   suggestFilters(id: number, nodeId?: number): string[] {
@@ -283,7 +287,8 @@ export class Session implements SessionApi {
     const row = this.#getRow(id);
     const reader = this.#createReader();
     if (format !== "pcapng") return exportFrameFile(this.#index, reader, row, format);
-    return exportConnectionFile(this.#index, reader, row);
+    const [whyUnread] = this.#phase === "reading" ? [STILL_READING] : this.#explainStop();
+    return exportConnectionFile(this.#index, reader, row, whyUnread);
   }
 
   getTimeline(zoomed: Period | null, grouping: Grouping): Timeline {
@@ -319,16 +324,14 @@ export class Session implements SessionApi {
     if (this.#emptyReasons.includes(STOPPED)) return [STOPPED];
     const summary = this.#summary?.read();
     const lines = summary ? formatSummary(this.#index.topics.labelSummary(summary)) : [];
-    lines.push(
-      ...this.#explainUnread().flatMap((note) => ["", ...wrap(note, "", "", REPORT_WIDTH)]),
-    );
+    lines.push(...this.#explainUnread().flatMap((note) => ["", note]));
     return this.#hasSkippedBodies ? [HEADERS_ONLY_NOTICE, "", ...lines] : lines;
   }
 
   getPods(): Promise<string[]> {
     const end = this.#state === "stopped" ? this.#bytesRead : this.#totalBytes;
     const onRead = (bytesRead: number) => this.#state !== "closed" && bytesRead < end;
-    if (this.#phase === "reading") return Promise.resolve(["The file is still being read."]);
+    if (this.#phase === "reading") return Promise.resolve([STILL_READING]);
     return this.#podsReport ??= readPodsReport(
       this.#source,
       this.#index.isMetadataLog,
