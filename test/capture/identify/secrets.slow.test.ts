@@ -224,9 +224,8 @@ async function renderInspector(bytes: Uint8Array): Promise<string> {
     shown.push(session.getBytes(0, details.byteLength).map(({ value }) => value));
     for (let i = 0; i < details.recordCount; i++) shown.push(session.getRecord(i));
     if (!details.isFrame) continue;
-    for (const format of ["hex", "pcapng"] as const) {
-      shown.push(await session.exportEvent(row.id, format));
-    }
+    shown.push(await session.exportEvent(row.id, "hex"));
+    await expect(session.exportEvent(row.id, "pcapng")).rejects.toThrow("no connection to export");
   }
   return stringify(shown);
 }
