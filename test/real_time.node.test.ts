@@ -15,7 +15,7 @@ const REAL_TIME = new RegExp(
 );
 
 /** The files in which real time only ends a wait that has already failed. */
-const ALLOWED = ["test/interop/eventually.ts", "test/support/failure_report.ts"];
+const ALLOWED = ["test/support/eventually.ts", "test/support/failure_report.ts"];
 
 it("no quick test, and nothing in test/ that it imports, uses real time", () => {
   const files = new Set(listQuickTests("test"));

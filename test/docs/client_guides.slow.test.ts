@@ -17,7 +17,7 @@ import { FetchServer } from "kafka-wire/messages";
 import { readBatches } from "kafka-wire/records";
 import kafkajs from "kafkajs";
 import { expect, onTestFinished } from "vitest";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { describeGuide, type Section } from "./guide_runner.ts";
 
 /** Runs the next example, which loops over `consumer`, until `check` passes. */

@@ -9,7 +9,7 @@ import type { StructShape } from "kafka-wire/json";
 import * as messages from "kafka-wire/messages";
 import { startCluster } from "kafka-wire/testing";
 import { MAX_VERSIONS, rewrite } from "../../docs/examples/gateway/rewrite.ts";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { findFreePort } from "../support/ports.ts";
 import { DENO, Program } from "../support/program.ts";
 import { readSections, runCode } from "./guide_runner.ts";

@@ -5,7 +5,7 @@ import { ErrorCode } from "kafka-wire";
 import * as messages from "kafka-wire/messages";
 import { encodeMetadataRecord, encodePlainBatch } from "kafka-wire/records";
 import { type RunningCluster, startCluster } from "kafka-wire/testing";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { Program } from "../support/program.ts";
 
 function startFollower({ bootstrapControllers }: RunningCluster): Program {

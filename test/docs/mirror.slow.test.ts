@@ -5,7 +5,7 @@ import { connectAdmin, ErrorCode } from "kafka-wire";
 import { ListOffsetsServer, OffsetForLeaderEpochServer } from "kafka-wire/messages";
 import { type BatchInit, encodeBatch, readBatches } from "kafka-wire/records";
 import { type FakeCluster, type FakeTopicInit, startCluster } from "kafka-wire/testing";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { readSingleBatch, V1_GZIP } from "../protocol/records/reference_batches.ts";
 import { utf8 } from "../support/bytes.ts";
 import { Program } from "../support/program.ts";

@@ -8,7 +8,7 @@ import process from "node:process";
 import { text } from "node:stream/consumers";
 import { startCluster } from "kafka-wire/testing";
 import { expect, it, onTestFinished } from "vitest";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { findFreePort } from "../support/ports.ts";
 import { Program } from "../support/program.ts";
 

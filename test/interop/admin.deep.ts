@@ -11,7 +11,7 @@ import {
 } from "../../mod.ts";
 import { checkCluster } from "../../codec/check/mod.ts";
 import { Cluster, CLUSTER_ID } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const cluster = await Cluster.start({ KAFKA_EXTRA: "auto.create.topics.enable=true" });
 const bootstrapServers = cluster.ports.map((port) => `127.0.0.1:${port}`);

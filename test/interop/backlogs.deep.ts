@@ -13,7 +13,7 @@ import { Program } from "../support/program.ts";
 import { createOrders } from "./backlogs/orders.ts";
 import { runJavaHandlers, runOurHandlers } from "./backlogs/programs.ts";
 import { Cluster } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { JavaClients } from "./mixed_groups/java_clients.ts";
 
 /** How many times Java's figure ours may be. The aim is two, and the rest is a margin for chance. */

@@ -26,7 +26,7 @@ import { Forwarder } from "./cluster/forwarder.ts";
 import { Group } from "./cluster/group.ts";
 import { findTopic, ProduceError } from "./cluster/producer.ts";
 import { Workload } from "./cluster/workload.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { parseEndpoints, parseTopics } from "./tool_output.ts";
 import { waitUntilServed } from "./topics.ts";
 

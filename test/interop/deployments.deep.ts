@@ -19,7 +19,7 @@ import { callUntilSuccess } from "../support/until_success.ts";
 import { Broker, Cluster } from "./broker.ts";
 import { Copiers } from "./deployments/copiers.ts";
 import { type Loop, Service, type Work } from "./deployments/service.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { JavaClients } from "./mixed_groups/java_clients.ts";
 import { Group, java, kafkajs, type Member } from "./mixed_groups/members.ts";
 

@@ -12,7 +12,7 @@ import type { FetchRequest } from "../../codec/protocol/messages/fetch.ts";
 import { type RunningCluster, startCluster } from "../../codec/testing/mod.ts";
 import { Program } from "../support/program.ts";
 import { call } from "../testing/requests.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import {
   type Client,
   type Consumer,

@@ -7,7 +7,7 @@ import { BROKER, diagnose, listProblems, Scenario } from "../analysis/diagnosis/
 import { listen } from "../client/dialers/loopback.ts";
 import { Program } from "../support/program.ts";
 import { java, kcat } from "./clients.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 afterAll(() => Program.killAll());
 

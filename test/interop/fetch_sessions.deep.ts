@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { connectAdmin, connectConsumer, connectProducer, type Consumer } from "../../mod.ts";
 import { findFreePort } from "../support/ports.ts";
 import { Broker } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const CONSUMERS = 20;
 const METRIC = "kafka.server:type=FetchSessionCache,name=NumIncrementalFetchSessions";

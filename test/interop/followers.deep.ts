@@ -18,7 +18,7 @@ import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { DeleteTopics } from "../../codec/protocol/messages/delete-topics.ts";
 import { DescribeGroups } from "../../codec/protocol/messages/describe-groups.ts";
 import { Cluster } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { type CapturedFetch, Recorder } from "./followers/recorder.ts";
 
 const FOLLOWER = 3;

@@ -8,7 +8,7 @@ import { range } from "../support/lists.ts";
 import { Program } from "../support/program.ts";
 import { Cluster } from "./broker.ts";
 import { java, kcat, TRANSACTION_VALUES } from "./clients.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const cluster = await Cluster.start({ KAFKA_EXTRA: "group.initial.rebalance.delay.ms=0" });
 const direct = `127.0.0.1:${cluster.ports[0]}`;

@@ -22,10 +22,10 @@ import {
   Produce,
 } from "../../codec/protocol/catalog/mod.ts";
 import { encodeBatch } from "../../codec/protocol/records/mod.ts";
-import { readResults, startClusterTest } from "../cluster/command.ts";
+import { readResults, startClusterTest } from "../compatibility/command.ts";
 import { Program } from "../support/program.ts";
 import { Broker } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { callUntilSuccess } from "../support/until_success.ts";
 
 const broker = await Broker.start({

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { connectAdmin, connectConsumer, connectProducer } from "../../mod.ts";
 import { Broker } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const broker = await Broker.start({ KAFKA_EXTRA: "log.cleaner.backoff.ms=200" });
 const bootstrapServers = `127.0.0.1:${broker.port}`;

@@ -8,7 +8,7 @@ import * as messages from "kafka-wire/messages";
 import { range } from "../support/lists.ts";
 import { Program } from "../support/program.ts";
 import { Cluster, CLUSTER_ID } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const NODES = [1, 2, 3];
 /** The `maxBytes` of the example's FetchSnapshot requests. */

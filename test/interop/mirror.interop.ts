@@ -6,7 +6,7 @@ import { DeleteRecords } from "kafka-wire/messages";
 import { readBatches } from "kafka-wire/records";
 import { Program } from "../support/program.ts";
 import { Broker } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { fetchRecords } from "./topics.ts";
 
 const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"] as const;

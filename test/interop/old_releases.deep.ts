@@ -16,11 +16,11 @@ import {
 } from "../../mod.ts";
 import type { Finding } from "../../codec/analysis/mod.ts";
 import { DeleteRecords } from "../../codec/protocol/messages/delete-records.ts";
-import { readResults, startClusterTest } from "../cluster/command.ts";
+import { readResults, startClusterTest } from "../compatibility/command.ts";
 import { Program } from "../support/program.ts";
 import { catchClientError } from "../support/promises.ts";
 import { Cluster } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { OldCluster } from "./old_broker.ts";
 import { ProxyProcess, startCommand } from "./proxy/proxy_process.ts";
 

@@ -13,7 +13,7 @@ import { canaryPartitioner } from "kafka-wire/pods";
 import { range } from "../support/lists.ts";
 import { DENO, Program } from "../support/program.ts";
 import { Cluster } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const [MAIN, CANARIES] = [[1, 2, 3], [4, 5, 6]];
 /**

@@ -14,7 +14,7 @@ import { encodeBatch } from "../../codec/protocol/records/mod.ts";
 import { Program } from "../support/program.ts";
 import { Broker, Cluster, CLUSTER_ID } from "./broker.ts";
 import { java, kafkajs, kafkaWire, kcat, type Target } from "./clients.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { Application, createTopics, TIMEOUT_MS } from "./proxy/applications.ts";
 import {
   parseRequestLog,

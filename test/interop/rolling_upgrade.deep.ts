@@ -12,7 +12,7 @@ import {
   type ConsumerOptions,
 } from "../../mod.ts";
 import { range } from "../support/lists.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { OldCluster } from "./old_broker.ts";
 
 const [OLD_RELEASE, NEW_RELEASE] = ["2.1.1", "3.9.2"];

@@ -13,7 +13,7 @@ import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { DENO, run, runDeno } from "../client/dialers/run.ts";
 import { readPem } from "../support/pem.ts";
 import { Broker, CLUSTER_ID } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { createAuthority } from "./security/authority.ts";
 import { testCustomClient, testCustomClusterClient } from "./security/custom_client.ts";
 import { Issuer } from "./security/issuer.ts";

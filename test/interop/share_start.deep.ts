@@ -13,7 +13,7 @@ import {
 } from "../../mod.ts";
 import { range } from "../support/lists.ts";
 import { Cluster } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const PARTITIONS = 6;
 const WAIT_MS = 90_000;

@@ -12,7 +12,7 @@ import {
 } from "../../mod.ts";
 import { CreateTopics } from "../../codec/protocol/messages/create-topics.ts";
 import { Cluster } from "./broker.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const NODES = [1, 2, 3];
 

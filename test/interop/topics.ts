@@ -8,7 +8,7 @@ import { Fetch } from "../../codec/protocol/messages/fetch.ts";
 import { ListOffsets } from "../../codec/protocol/messages/list-offsets.ts";
 import { Metadata } from "../../codec/protocol/messages/metadata.ts";
 import { Produce } from "../../codec/protocol/messages/produce.ts";
-import { eventually } from "./eventually.ts";
+import { eventually } from "../support/eventually.ts";
 
 const CONSUMER_REPLICA_ID = -1;
 const LATEST_TIMESTAMP = -1n;

@@ -9,7 +9,7 @@ import { ErrorCode } from "../../codec/protocol/catalog/constants.ts";
 import { Metadata } from "../../codec/protocol/catalog/mod.ts";
 import type { StartProxyOptions } from "../../codec/proxy/mod.ts";
 import type { StartClusterOptions } from "../../codec/testing/mod.ts";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { alice, SERVER_TLS, start, tls } from "./proxied_cluster.ts";
 import { toEndpoint } from "./scripted_proxy.ts";
 

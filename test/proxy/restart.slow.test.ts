@@ -6,7 +6,7 @@ import { Metadata } from "../../codec/protocol/catalog/mod.ts";
 import { startProxy, type StartProxyOptions } from "../../codec/proxy/mod.ts";
 import { POLL_INTERVAL_MS } from "../../codec/proxy/watch_brokers.ts";
 import { startCluster, type StartClusterOptions } from "../../codec/testing/mod.ts";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { readPem } from "../support/pem.ts";
 import { Listener } from "../support/sockets.ts";
 import { findFixedPort, shortenTimers } from "./scripted_proxy.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { connectBroker, encodeRequestFrame } from "kafka-wire";
 import { DescribeQuorum, Fetch, Metadata, MetadataServer } from "kafka-wire/messages";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
-import { eventually } from "../interop/eventually.ts";
+import { eventually } from "../support/eventually.ts";
 import { readPem } from "../support/pem.ts";
 import { slowUnless } from "../support/slow.ts";
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { connectCluster } from "kafka-wire";
 import { ListOffsets } from "kafka-wire/messages/list-offsets";
 import { startCluster } from "kafka-wire/testing";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 it("connectCluster over real sockets follows leaders, survives a killed broker and closes cleanly", async () => {
   const cluster = await startCluster({ brokers: 3, topics: [{ name: "orders", partitions: 3 }] });

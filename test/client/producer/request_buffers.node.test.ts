@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { connectProducer, type ProducerOptions } from "kafka-wire";
 import { socketDialer } from "kafka-wire/client-parts";
 import { startCluster } from "kafka-wire/testing";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { range } from "../../support/lists.ts";
 
 const VALUES = range(200).map((index) => `${index} `.padEnd(70_000 + index, `${index % 10}`));

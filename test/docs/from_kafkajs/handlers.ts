@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ConsumerRecord } from "kafka-wire";
 import type kafkajs from "kafkajs";
 import { expect } from "vitest";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { range } from "../../support/lists.ts";
 import type { Comparison } from "./comparison.ts";
 import type { Side } from "./side.ts";

@@ -1,6 +1,6 @@
 import type { Consumer } from "kafka-wire";
 import { expect } from "vitest";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { range } from "../../support/lists.ts";
 import { type Comparison, isRejected } from "./comparison.ts";
 import type { Side } from "./side.ts";

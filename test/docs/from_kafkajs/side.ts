@@ -2,7 +2,7 @@ import * as library from "kafka-wire";
 import { OffsetFetch } from "kafka-wire/messages";
 import kafkajs from "kafkajs";
 import { expect } from "vitest";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { readSections, runCode } from "../guide_runner.ts";
 
 export const GUIDE = "docs/guide/from-kafkajs.md";

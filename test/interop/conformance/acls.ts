@@ -57,7 +57,7 @@ import { Produce } from "../../../codec/protocol/messages/produce.ts";
 import { SyncGroup } from "../../../codec/protocol/messages/sync-group.ts";
 import { TxnOffsetCommit } from "../../../codec/protocol/messages/txn-offset-commit.ts";
 import { type Api, ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { Producer } from "./helpers/producer.ts";
 import { createBatch, Topic } from "./helpers/topic.ts";
 import { findErrors, listVersions, type Scenarios, type Side } from "./side.ts";

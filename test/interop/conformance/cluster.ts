@@ -12,7 +12,7 @@ import { FindCoordinator } from "../../../codec/protocol/messages/find-coordinat
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import { ListConfigResources } from "../../../codec/protocol/messages/list-config-resources.ts";
 import { Metadata } from "../../../codec/protocol/messages/metadata.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { listVersions, type Scenarios } from "./side.ts";
 import { Topic } from "./helpers/topic.ts";
 

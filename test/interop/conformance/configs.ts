@@ -12,7 +12,7 @@ import { CreateTopics } from "../../../codec/protocol/messages/create-topics.ts"
 import { DescribeConfigs } from "../../../codec/protocol/messages/describe-configs.ts";
 import { IncrementalAlterConfigs } from "../../../codec/protocol/messages/incremental-alter-configs.ts";
 import { getDefinitions } from "../../../codec/testing/configs/definitions.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";
 

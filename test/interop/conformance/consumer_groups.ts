@@ -13,7 +13,7 @@ import {
 } from "../../../codec/protocol/messages/consumer-group-heartbeat.ts";
 import { DeleteGroups } from "../../../codec/protocol/messages/delete-groups.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { ClassicGroup } from "./helpers/classic_group.ts";
 import { Producer } from "./helpers/producer.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";

@@ -6,7 +6,7 @@ import { DeleteGroups } from "../../../codec/protocol/messages/delete-groups.ts"
 import { DescribeGroups } from "../../../codec/protocol/messages/describe-groups.ts";
 import { Heartbeat } from "../../../codec/protocol/messages/heartbeat.ts";
 import { OffsetCommit } from "../../../codec/protocol/messages/offset-commit.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { ClassicGroup } from "./helpers/classic_group.ts";
 import { Topic } from "./helpers/topic.ts";
 import { findErrors, listVersions, type Scenarios, type Side } from "./side.ts";

@@ -8,7 +8,7 @@ import { DescribeProducers } from "../../../codec/protocol/messages/describe-pro
 import { DescribeTopicPartitions } from "../../../codec/protocol/messages/describe-topic-partitions.ts";
 import { ElectLeaders } from "../../../codec/protocol/messages/elect-leaders.ts";
 import { ListPartitionReassignments } from "../../../codec/protocol/messages/list-partition-reassignments.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { createBatch, Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";
 

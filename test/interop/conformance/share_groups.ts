@@ -18,7 +18,7 @@ import { LeaveGroup } from "../../../codec/protocol/messages/leave-group.ts";
 import { ListGroups } from "../../../codec/protocol/messages/list-groups.ts";
 import { OffsetDelete } from "../../../codec/protocol/messages/offset-delete.ts";
 import { readBatches } from "../../../codec/protocol/records/mod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { withAcls } from "./acls.ts";
 import { ConsumerGroup, createTopic } from "./consumer_groups.ts";
 import { Producer } from "./helpers/producer.ts";

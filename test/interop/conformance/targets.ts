@@ -5,7 +5,7 @@ import { CoordinatorType } from "../../../codec/protocol/enums.ts";
 import { AlterClientQuotas } from "../../../codec/protocol/messages/alter-client-quotas.ts";
 import { type RunningCluster, startCluster } from "../../../codec/testing/mod.ts";
 import { Broker, Cluster, CLUSTER_ID } from "../broker.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { RawClient } from "../raw_client.ts";
 import { Side, type Target } from "./side.ts";
 

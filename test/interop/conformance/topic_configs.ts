@@ -16,7 +16,7 @@ import {
   readBatches,
 } from "../../../codec/protocol/records/mod.ts";
 import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { Producer } from "./helpers/producer.ts";
 import { createBatch, FIRST_TIMESTAMP, Topic } from "./helpers/topic.ts";
 import { listVersions, type Scenarios, type Side } from "./side.ts";

@@ -9,7 +9,7 @@ import {
   type ConsumerOptions,
   type Producer,
 } from "../../../mod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 /** Writes to a topic, and runs the instances of the group that has the same name. */
 export class Copiers {

@@ -8,7 +8,7 @@ import { CreateTopics, OffsetCommit, OffsetFetch } from "../../../codec/protocol
 import { type ProxyAction, type ProxyExchange, startProxy } from "../../../codec/proxy/mod.ts";
 import type { History, HistoryEvent } from "../../client/history/history.ts";
 import type { Cluster } from "../broker.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { readLogs } from "./observer.ts";
 import { consume, type Context, produce } from "./recording_clients.ts";
 import { nowMs, type Workload } from "./workloads.ts";

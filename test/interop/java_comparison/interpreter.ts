@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import {
   type AssignedPartition,
   ClientFailure,

@@ -20,7 +20,7 @@ import {
   type ShareConsumer,
   type Transaction,
 } from "../../../mod.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import {
   ClientFailure,
   type Driver,

@@ -36,7 +36,7 @@ import {
   type TopicPartition,
 } from "../../../mod.ts";
 import { range } from "../../support/lists.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { formatContents } from "./format.ts";
 import { START_TIME } from "./steps.ts";
 

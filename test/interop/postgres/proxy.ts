@@ -3,7 +3,7 @@
 import { connect, createServer, type Socket } from "node:net";
 import { expect } from "vitest";
 import { listen } from "../../client/dialers/loopback.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 /** A reply to a statement that Postgres has run. The program is still waiting for it. */
 export interface HeldReply {

@@ -9,7 +9,7 @@ import process from "node:process";
 import { promisify } from "node:util";
 import pg from "pg";
 import { findFreePort } from "../../support/ports.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 const DEBIAN_FOLDER = "/usr/lib/postgresql";
 /** Runs the server until standard input ends, so that it cannot outlive the test's process. */

@@ -9,7 +9,7 @@ import { expect, onTestFinished } from "vitest";
 import { connectAdmin } from "../../../mod.ts";
 import { Program } from "../../support/program.ts";
 import { Broker } from "../broker.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { PostgresProxy } from "./proxy.ts";
 import { Postgres } from "./server.ts";
 

@@ -9,7 +9,7 @@ import {
   TRANSACTION_VALUES,
   type TransactionalClient,
 } from "../clients.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { callUntilSuccess } from "../../support/until_success.ts";
 
 export const PARTITIONS = [0, 1, 2];

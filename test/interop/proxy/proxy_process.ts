@@ -6,7 +6,7 @@ import { decodeCapture, type MessageEvent } from "../../../codec/capture/mod.ts"
 import { registry } from "../../../codec/protocol/catalog/mod.ts";
 import { buildCommand } from "../../../codec/tools/build/modules.ts";
 import { DENO, Program } from "../../support/program.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 
 export type Runtime = "Node" | "Deno";
 

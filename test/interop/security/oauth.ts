@@ -17,7 +17,7 @@ import { DENO, Program } from "../../client/dialers/run.ts";
 import { findFreePort } from "../../support/ports.ts";
 import { runCli } from "../../tools/cli/run_cli.ts";
 import { type Broker, CLUSTER_ID } from "../broker.ts";
-import { eventually } from "../eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { type Issuer, SECRETS } from "./issuer.ts";
 
 const PACKAGE = "org.apache.kafka.common.security.oauthbearer";

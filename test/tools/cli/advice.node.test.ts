@@ -8,7 +8,7 @@ import { startCluster } from "kafka-wire/testing";
 import { readCapture } from "../../analysis/diagnosis/captures.ts";
 import { Consumer } from "../../analysis/diagnosis/consumer.ts";
 import { every, ONE, Scenario } from "../../analysis/diagnosis/scenario.ts";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { runCli } from "./run_cli.ts";
 import { startCluster as startAdvertising } from "./socket_cluster.ts";

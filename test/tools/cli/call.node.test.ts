@@ -7,7 +7,7 @@ import { ErrorCode } from "kafka-wire/messages";
 import { encodeBatch } from "kafka-wire/records";
 import { clientApis } from "../../../codec/protocol/catalog/client_apis.ts";
 import * as messages from "../../../codec/protocol/catalog/mod.ts";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { runCli, splitLines } from "./run_cli.ts";
 import { startCluster } from "./socket_cluster.ts";

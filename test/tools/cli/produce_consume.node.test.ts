@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { connectProducer, ErrorCode } from "kafka-wire";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { GROUP, sendSignal, setUp } from "./client_commands.ts";
 import { runCli, splitLines, systemError } from "./run_cli.ts";

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { type Clock, ErrorCode } from "kafka-wire";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { utf8 } from "../../support/bytes.ts";
 import { GROUP, sendSignal, setUp } from "./client_commands.ts";
 import { splitLines } from "./run_cli.ts";

@@ -20,7 +20,7 @@ import {
 } from "kafka-wire";
 import { DescribeConfigs, IncrementalAlterConfigs, SaslHandshake } from "kafka-wire/messages";
 import { startCluster, type StartClusterOptions } from "kafka-wire/testing";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { findFixedPort, toFrame } from "../../proxy/scripted_proxy.ts";
 import { readPem } from "../../support/pem.ts";
 import { findFreePort } from "../../support/ports.ts";

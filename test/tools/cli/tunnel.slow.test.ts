@@ -7,7 +7,7 @@ import { WebSocket } from "ws";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
 import { MAX_MESSAGE_BYTES } from "../../../codec/client/dialers/web_socket_dialer.ts";
 import { startTunnel } from "../../../codec/tools/cli/tunnel/server.ts";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { request, shortenTimers } from "../../proxy/scripted_proxy.ts";
 import { Fixture } from "./tunnel_fixture.ts";
 

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { encodeBatch } from "../../../codec/protocol/records/mod.ts";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import {
   browserTest,

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect } from "vitest";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { browserTest, LOGS, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
 
 browserTest("An empty list explains itself", async () => {

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { ApiKey } from "kafka-wire/messages";
 import { encodePlainBatch } from "kafka-wire/records";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { request, response } from "../cli/frames.ts";
 import { browserTest, type InspectorPage, openInspector } from "./inspector_page.ts";

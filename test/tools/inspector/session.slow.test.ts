@@ -27,7 +27,7 @@ import {
 import { Session } from "../../../codec/tools/inspector/worker/session.ts";
 import { Consumer } from "../../analysis/diagnosis/consumer.ts";
 import { Scenario } from "../../analysis/diagnosis/scenario.ts";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { concat, utf8 } from "../../support/bytes.ts";
 import { conversation, pcapFile } from "../../support/capture_writer.ts";
 import { request, response } from "../cli/frames.ts";

@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import { expect } from "vitest";
-import { eventually } from "../../interop/eventually.ts";
+import { eventually } from "../../support/eventually.ts";
 import { captureResponses, metadataLog, node, registerBroker } from "../cli/pod_fixtures.ts";
 import { browserTest, openInspector, ORDERS_LOG, REGISTRATION_CAPTURE } from "./inspector_page.ts";
 

@@ -24,7 +24,7 @@ import {
   type SyncGroupRequestInit,
   type SyncGroupResponse,
 } from "../../../../codec/protocol/messages/sync-group.ts";
-import { eventually } from "../../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import type { Side } from "../side.ts";
 import type { Topic } from "./topic.ts";
 

@@ -19,7 +19,7 @@ import {
   type TxnOffsetCommitRequestInit,
   type TxnOffsetCommitResponse,
 } from "../../../../codec/protocol/messages/txn-offset-commit.ts";
-import { eventually } from "../../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import type { Side } from "../side.ts";
 import { createBatch, type Topic } from "./topic.ts";
 

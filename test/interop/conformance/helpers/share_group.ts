@@ -16,7 +16,7 @@ import {
   ShareGroupHeartbeat,
   type ShareGroupHeartbeatRequestInit,
 } from "../../../../codec/protocol/messages/share-group-heartbeat.ts";
-import { eventually } from "../../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import type { RawClient } from "../../raw_client.ts";
 import type { Side } from "../side.ts";
 import type { Topic } from "./topic.ts";

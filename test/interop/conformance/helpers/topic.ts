@@ -31,7 +31,7 @@ import {
 } from "../../../../codec/protocol/messages/produce.ts";
 import { type BatchInit, encodePlainBatch } from "../../../../codec/protocol/records/mod.ts";
 import { ZERO_UUID } from "../../../../codec/protocol/wire/mod.ts";
-import { eventually } from "../../eventually.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { findErrors, type Side } from "../side.ts";
 
 export const FIRST_TIMESTAMP = 1_700_000_000_000n;
