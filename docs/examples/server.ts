@@ -51,7 +51,7 @@ serve(messages.ProduceServer, [3, 11], ({ acks, topicData }) => {
       const { path, end: baseOffset, errorCode } = open(name, index);
       const [batch, second] = readBatches(records);
       if (!batch || second) throw new Error("Produce needs exactly one batch for each partition.");
-      if (!errorCode) fs.appendFileSync(path, rewriteBatch(batch, { baseOffset }));
+      if (!errorCode) fs.writeFileSync(path, rewriteBatch(batch, { baseOffset }), { flag: "a" });
       return { index, errorCode, baseOffset };
     }),
   }));

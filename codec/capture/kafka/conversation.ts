@@ -75,7 +75,7 @@ export class Conversation {
   readonly #blame: ServerBlame;
   readonly #inFlight = new PendingRequests();
   readonly #sasl = new SaslTokenExchange();
-  /** The credentials of the latest SaslAuthenticate request. */
+  /** The credentials of the latest SaslAuthenticate request, unless a later one may be missing. */
   #secrets: readonly string[] = [];
   readonly #earlyResponses: EarlyResponse[] = [];
   readonly #requestedVersions = new Set<number>();
@@ -252,7 +252,10 @@ export class Conversation {
     const range: ByteRange = { stream: start, length, missing, file };
     if (part.kind === "gap" || missing > 0) this.#blame.addDoubt();
     if (part.kind === "gap") {
-      if (direction === "request") this.#lastBeforeLoss = this.#requestCount;
+      if (direction === "request") {
+        this.#lastBeforeLoss = this.#requestCount;
+        this.#secrets = [];
+      }
       const { kind, resyncedAfter } = part;
       const isCaptureEnd = part.cause === "stream-end" && this.#isEndOfCapture;
       const isMismatch = direction === "response" && resyncedAfter === null &&

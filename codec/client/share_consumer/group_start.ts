@@ -6,8 +6,8 @@ import { ErrorCode } from "../../protocol/catalog/constants.ts";
 import { alterConfigs, describeConfigs } from "../admin/configs.ts";
 import { awaitBrokers } from "../admin/metadata.ts";
 import { type Caller, Operation } from "../admin/operation.ts";
+import { addContext, toClientError } from "../errors/causes.ts";
 import { ClientError, isTransient } from "../errors/client_error.ts";
-import { createInferredError } from "../errors/response_errors.ts";
 import type { ShareContext } from "./options.ts";
 
 const RESET_CONFIG = "share.auto.offset.reset";
@@ -57,9 +57,15 @@ export async function confirmStart(context: ShareContext, nodeId: number): Promi
     remainingMs: requestTimeoutMs,
     call: (api, request) => context.call(api, request, { node: nodeId }),
   };
-  if (!await hasDefaultReset(broker, groupId)) return;
-  const problem = `${describeConfig(groupId)} has not reached node ${nodeId}`;
-  throw createInferredError(ErrorCode.REQUEST_TIMED_OUT, problem);
+  const config = describeConfig(groupId);
+  const isDefault = await hasDefaultReset(broker, groupId)
+    .catch((error) => addRefusalAdvice(addContext(`read ${config}`, toClientError(error))));
+  if (!isDefault) return;
+  throw new ClientError(`node ${nodeId} does not show ${config}`, {
+    reason: "ERROR_RESPONSE",
+    errorCode: ErrorCode.REQUEST_TIMED_OUT,
+    advice: "That broker may be lagging. If somebody has removed the config, set it again.",
+  });
 }
 
 function describeConfig(groupId: string): string {

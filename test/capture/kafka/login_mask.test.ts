@@ -114,6 +114,20 @@ describe("A capture", () => {
     expect(out).not.toContain("hunter2");
   });
 
+  it("does not rely on an earlier token if the request with a new one is lost", async () => {
+    const tokens = ["n,,\x01auth=Bearer old\x01\x01", "n,,\x01auth=Bearer renewed\x01\x01", "\x01"];
+    const packets = conversation(encodeLogin(tokens, "Invalid: renewed"));
+    const lost = packets.filter((it) => it.from === "client" && it.what === "data")[1];
+    const file = pcapFile(packets.filter((it) => it !== lost));
+    const events = await Array.fromAsync(decodeCapture(file, registry));
+    const { id, message } = events.findLast((it) => it.kind === "message")!;
+    expect(message).toMatchObject({ errorMessage: "*".repeat(16) });
+    const session = new Session({ redact: true, showRecords: false, ports: [], decode: "all" }, () => {});
+    await session.read(new Blob([file.slice()]));
+    const { data } = await session.exportEvent(id, "hex");
+    expect(`${data}`.replaceAll(/\s/g, "")).toContain("2a".repeat(16));
+  });
+
   it("shows the password if redact is false, and never changes its input", async () => {
     const file = captureLogin([PLAIN], `Invalid: ${SECRET}`);
     await readLastResponse(file);

@@ -85,7 +85,7 @@ describe("Connection version negotiation", () => {
       return conn.last("disconnected").detail.message;
     };
     conn.replyVersions({ 18: { min: 0, max: 2 } }, 35, 0);
-    expect(hangUp()).toContain("rejected ApiVersions version 3, and supports up to 2");
+    expect(hangUp()).toContain("rejected ApiVersions version 3, so the client tried version 2");
     dial(conn).opened();
     expect(hangUp()).not.toContain("rejected");
   });

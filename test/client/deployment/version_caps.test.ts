@@ -112,7 +112,19 @@ describe("a cap that would remove a guarantee", () => {
   }
 
   // A client works with these limits on a broker that is really so old.
-  const TOLERATED = ["connectCluster Metadata", "connectProducer InitProducerId"];
+  const TOLERATED = [
+    "connectCluster Metadata",
+    "connectProducer InitProducerId",
+    "connectAdmin OffsetCommit",
+  ];
+  it("fails only the admin client's offsets if the broker has just version 0 for them", async () => {
+    const site = createSite({ versions: { OffsetCommit: { min: 0, max: 0 } } });
+    const admin = await site.connectAdmin();
+    expect(await site.clock.run(admin.listTopics())).toContain("orders");
+    const resetting = admin.resetOffsets("g", { topic: "orders", to: "end" });
+    expect((await catchClientError(resetting)).problem).toContain("OffsetCommit version 1");
+  });
+
   for (const [connect, options, api, max, feature] of CASES) {
     if (TOLERATED.includes(`${connect} ${api}`)) continue;
     it(`fails ${connect}(${JSON.stringify(options)}) if the broker stops at ${api} ${max}`, async () => {

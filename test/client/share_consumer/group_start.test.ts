@@ -106,7 +106,8 @@ describe("a new share group", () => {
         await site.sleep(15_000);
         expect([worker.offsets(0), worker.offsets(1)]).toEqual([[], [0]]);
         expect(worker.consumer.status().error!.message)
-          .toContain(`has not reached node ${site.cluster.findLeader("orders", 0)}`);
+          .toContain(`node ${site.cluster.findLeader("orders", 0)} does not show the config`);
+      expect(worker.requests(READ).length).toBeLessThan(60);
         catchUp();
         await site.untilEqual(() => `${worker.offsets()}`, "0,1");
       },
@@ -170,6 +171,12 @@ describe("a running share group gets the jobs of", () => {
 });
 
 describe("a worker that lacks a permission", () => {
+  scenario("only after it has connected fails with the same advice", async (site) => {
+    const worker = await connect(site);
+    allowOnly(site.cluster, "GROUP", "g", "READ");
+    expect((await catchClientError(worker.read())).message).toMatch(/config.*DESCRIBE_CONFIGS/);
+  }, OPEN_BY_DEFAULT);
+
   const GRANTS = { read: ["READ"], set: ["READ", "DESCRIBE_CONFIGS"] } as const;
   for (const [verb, operations] of Object.entries(GRANTS)) {
     scenario(`to ${verb} the config does not join, and says what to do`, async (site) => {

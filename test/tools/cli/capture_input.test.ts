@@ -110,8 +110,8 @@ describe("kafka-wire decode with a live pipe", () => {
 });
 
 describe("Ctrl-C in the middle of an intact file", () => {
-  async function runUntilHalf(path: string, ...args: string[]) {
-    const bytes = await readFixture(path);
+  async function runUntilHalf(file: string | Uint8Array, ...args: string[]) {
+    const bytes = typeof file === "string" ? await readFixture(file) : file;
     let interrupt = () => {};
     async function* source() {
       yield bytes.subarray(0, (bytes.length >> 1) + 1);
@@ -125,6 +125,12 @@ describe("Ctrl-C in the middle of an intact file", () => {
     });
     return (out + err).replace(/\s+/g, " ");
   }
+
+  it("is no mistake in a text that it has cut inside a byte", async () => {
+    const text = await runUntilHalf(new TextEncoder().encode("00 12 ".repeat(2_000)), "decode");
+    expect(text).toMatch(/reading was stopped/);
+    expect(text).not.toContain("hexadecimal");
+  });
 
   for (
     const path of [

@@ -125,7 +125,7 @@ export class EventReader {
     const { connection, direction, pairedRow } = this.#index.columns;
     const requestRow = pairedRow.get(responseRow);
     for (let row = requestRow - 1; row >= 0; row--) {
-      const isOwn = connection.get(row) === connection.get(requestRow) && this.#index.isFrame(row);
+      const isOwn = connection.get(row) === connection.get(requestRow);
       if (!isOwn || direction.get(row) !== "request") continue;
       return this.#isPairedLogin(row) ? [row, pairedRow.get(row), requestRow] : [requestRow];
     }
