@@ -67,7 +67,7 @@ export interface Client {
 export interface Difference {
   readonly on: Trait;
   readonly outcome: RegExp;
-  /** The bold sentence with which the guide to runtimes introduces the reason. */
+  /** The bold sentence with which docs/reference/clients.md introduces the reason. */
   readonly reason: string;
 }
 
