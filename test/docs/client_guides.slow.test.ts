@@ -48,9 +48,10 @@ function createSlowHandler() {
 
 /** Returns a logger that adds each message to `lines`, after its level. */
 function createLogger(lines: string[]): object {
-  return new Proxy({}, {
-    get: (_, level: string) => (text: string) => lines.push(`${level} ${text}`),
-  });
+  return new Proxy(
+    {},
+    { get: (_, level: string) => (text: string) => lines.push(`${level} ${text}`) },
+  );
 }
 
 describeGuide("README.md", {
@@ -273,9 +274,10 @@ describeGuide("docs/guide/consuming.md", {
     section.kafka.appendRecords("orders", [{ partition: 1, timestamp: 0 }, { partition: 1 }]);
     await section.run();
     await eventually(() =>
-      expect(section.consumers.at(-1)!.assignment()).toMatchObject([{ position: 1n }, {
-        position: 1n,
-      }])
+      expect(section.consumers.at(-1)!.assignment()).toMatchObject([
+        { position: 1n },
+        { position: 1n },
+      ])
     );
     await section.consumers.at(-1)!.close();
     expect(section.getCommitted(1)).toBe(1n);
@@ -443,6 +445,27 @@ describeGuide("docs/guide/from-kafkajs.md", {
     await eventually(() => expect(bill.calls).toEqual([1]));
     await section.consumers[0]!.close();
     await running;
+  },
+
+  async "Wait for the group"(section) {
+    section.examples.push(section.examples[0]!, section.examples[0]!);
+    // The topic has two partitions, so one of the three members gets none.
+    const options = { groupId: "billing", heartbeatIntervalMs: 100 };
+    for (const expected of [2, 1, 0]) {
+      // The range assignor sorts the members by ID, which starts with the client ID.
+      const consumer = await section.connectConsumer({ ...options, clientId: `c${2 - expected}` });
+      await section.run({ consumer });
+      expect([consumer.status().state, consumer.metrics().rebalances]).toEqual(["running", 1]);
+      expect(consumer.assignment()).toHaveLength(expected);
+    }
+  },
+
+  async "Send records"(section) {
+    await section.run({ producer: await section.connectProducer() });
+    const records = await Array.fromAsync(await section.connectConsumer({ until: "end" }));
+    expect(records.map(({ timestamp }) => timestamp)).toEqual([1_735_689_600_000]);
+    expect(records[0]!.headers.map(({ key, value }) => `${key}=${value}`))
+      .toEqual(["tag=new", "tag=gift"]);
   },
 
   async "Process batches"(section) {

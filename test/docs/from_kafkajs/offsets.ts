@@ -126,7 +126,7 @@ export const OFFSETS: Comparison[] = [
   {
     name: "a commit of each batch covers all its partitions",
     covers: [
-      "`commit(records)`, which adds the 1 itself",
+      "`commit(records)`, which adds 1 to the offset for you",
       "`commit(records)`, with all records that are done",
     ],
     prepare: (side) => side.createTopic(3, 4),

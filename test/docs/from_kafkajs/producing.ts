@@ -119,7 +119,7 @@ export const PRODUCING: Comparison[] = [
   },
   {
     name: "transactions copy each record once, although one of them aborts",
-    covers: ["The option `{ input: records }`", "which aborts if that throws"],
+    covers: ["The option `{ input: records }`", "which aborts if the callback throws"],
     prepare: (side) =>
       Promise.all([side.createTopic(2, 3), side.createTopic(2, 0, side.otherTopic)]),
     async kafkajs(side) {
