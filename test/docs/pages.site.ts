@@ -143,7 +143,7 @@ describe("the site's search", () => {
 
   it("finds the table of names for a class of a proposal", async () => {
     const names = ["PodReplicaPlacer", "DynamicProducerConfig", "CanarySpec"];
-    expect(await search(names)).toEqual(names.map(() => readTitle("docs/guide/proposals.md")));
+    expect(await search(names)).toEqual(names.map(() => readTitle("docs/reference/protocol.md")));
   });
 
   it("finds the type that explains an error's reason", async () => {
