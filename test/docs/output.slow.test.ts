@@ -67,21 +67,6 @@ describe("the README", () => {
     expect(await runExample(findExample("Decode captured traffic")))
       .toMatch(/^BrokerRegistration request {\s+brokerId: 1,/m);
   });
-
-  it("names the messages that the main entry point exports, and where each has a pod", () => {
-    const rows = [...readme.matchAll(/^\| (\w+) +\| (?:`(\S+)` in the (\w+)|The broker config)/gm)];
-    expect(rows).toHaveLength(5);
-    for (const [, name, , kind = "response"] of rows) {
-      const suffix = { request: "Request", response: "Response", record: "" }[kind];
-      expect(library).toHaveProperty(`decode${name}${suffix}`);
-    }
-    const withPod = readdirSync(POD_OVERLAYS).map((file) => {
-      const { message, struct } = JSON.parse(readFileSync(`${POD_OVERLAYS}/${file}`, "utf8"));
-      return `${message.replace(/Request|Response/, "")} ${struct ? "brokers[].pod" : "pod"}`;
-    });
-    expect(rows.filter(([, , path]) => path).map(([, name, path]) => `${name} ${path}`).sort())
-      .toEqual(withPod.sort());
-  });
 });
 
 describe("the guides", () => {
@@ -96,6 +81,22 @@ describe("the guides", () => {
         }));
     },
   );
+
+  it("name the messages that the main entry point exports, and where each has a pod", () => {
+    const guide = readFileSync("docs/guide/messages.md", "utf8");
+    const rows = [...guide.matchAll(/^\| (\w+) +\| (?:`(\S+)` in the (\w+)|The broker config)/gm)];
+    expect(rows).toHaveLength(5);
+    for (const [, name, , kind = "response"] of rows) {
+      const suffix = { request: "Request", response: "Response", record: "" }[kind];
+      expect(library).toHaveProperty(`decode${name}${suffix}`);
+    }
+    const withPod = readdirSync(POD_OVERLAYS).map((file) => {
+      const { message, struct } = JSON.parse(readFileSync(`${POD_OVERLAYS}/${file}`, "utf8"));
+      return `${message.replace(/Request|Response/, "")} ${struct ? "brokers[].pod" : "pod"}`;
+    });
+    expect(rows.filter(([, , path]) => path).map(([, name, path]) => `${name} ${path}`).sort())
+      .toEqual(withPod.sort());
+  });
 
   it("quote the custom clients as they are", () => {
     const guide = readFileSync("docs/guide/state-machines.md", "utf8");
