@@ -493,7 +493,7 @@ export const TRUST_STORES: Scenarios = {
       broker,
       middle,
     ], CONNECTED),
-    on: ["Node", "Java"], // Deno hangs, as the guide to runtimes says.
+    on: ["Node", "Java"], // Deno hangs, as the reference says.
   },
   "has a root whose cross-signed copy has expired": trust([top], [
     broker,
