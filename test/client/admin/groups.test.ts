@@ -395,7 +395,10 @@ describe("the isolationLevel of listOffsets", () => {
     await producer.transaction(async (transaction) => {
       await transaction.send({ ...P0, value: "open" });
       expect([await read("end"), await read("end", COMMITTED)]).toEqual([3n, 2n]);
-      expect(await read(new Date(Date.now() + 60_000), COMMITTED)).toBe(2n);
+      const later = new Date(Date.now() + 60_000);
+      expect(await read(later, COMMITTED)).toBe(2n);
+      await transaction.send({ ...P0, value: "later", timestamp: later.getTime() });
+      expect([await read(later), await read(later, COMMITTED)]).toEqual([3n, 2n]);
     });
     await expect(read("end", { isolationLevel: 1 })).rejects.toThrow(OptionsError);
   });

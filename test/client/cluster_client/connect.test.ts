@@ -24,11 +24,10 @@ const FAILURES: readonly (readonly [Fault, { reason: string; phase: string; code
   [{ kind: "close" }, { reason: "PEER_CLOSED", phase: "negotiating" }],
   [{ kind: "reset" }, { reason: "PEER_RESET", phase: "negotiating", code: "ECONNRESET" }],
   [{ kind: "silence" }, { reason: "REQUEST_TIMEOUT", phase: "negotiating" }],
-  [{ kind: "garbage" }, {
-    reason: "PROTOCOL_ERROR",
-    phase: "negotiating",
-    code: "PEER_SPEAKS_HTTP",
-  }],
+  [
+    { kind: "garbage" },
+    { reason: "PROTOCOL_ERROR", phase: "negotiating", code: "PEER_SPEAKS_HTTP" },
+  ],
 ];
 
 function createFaultyNetwork(...faults: Fault[]): Network {
@@ -73,6 +72,13 @@ describe("connectBroker", () => {
     const redirector = "purpose:broker => n{nodeId}.{clusterId}.example";
     await connecting({ nodeId: 4, clusterId: "c1", redirector }, network);
     expect(network.dials.map(({ host }) => host)).toEqual(["n4.c1.example"]);
+  });
+
+  it("asks the broker to confirm its nodeId and clusterId (KIP-1242)", async () => {
+    const ids = { nodeId: 4, clusterId: "c1" };
+    const broker = new FakeBroker(ids);
+    await connecting(ids, createNetwork(broker));
+    expect(broker.requests[0]).toMatchObject({ apiName: "ApiVersions", body: ids });
   });
 
   it("treats an undefined option as absent", async () => {

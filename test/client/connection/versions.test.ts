@@ -89,6 +89,13 @@ describe("Connection version negotiation", () => {
     dial(conn).opened();
     expect(hangUp()).not.toContain("rejected");
   });
+  it("does not name a rejection once the retry has succeeded", () => {
+    const conn = openConnection();
+    conn.replyVersions({ 18: { min: 0, max: 2 } }, 35, 0);
+    conn.replyVersions();
+    conn.receive(fromHex("ffffffff")); // No frame has a negative size.
+    expect(conn.last("disconnected").detail.message).not.toContain("rejected");
+  });
   it("starts with a version that the broker listed last time, unless it has moved", () => {
     const conn = openConnection(KNOWN);
     const reconnect = (max: number, host?: string) => {

@@ -90,10 +90,14 @@ describe("kafka-wire decode with a live pipe", () => {
       interrupt();
       await new Promise(() => {});
     }
-    await runCli(["decode", "-", ...options], { "-": { source: source() } }, {
-      onInterrupt: (listener) => interrupt = listener,
-      writeOutput: (bytes) => Promise.resolve(void (printed += new TextDecoder().decode(bytes))),
-    });
+    await runCli(
+      ["decode", "-", ...options],
+      { "-": { source: source() } },
+      {
+        onInterrupt: (listener) => interrupt = listener,
+        writeOutput: (bytes) => Promise.resolve(void (printed += new TextDecoder().decode(bytes))),
+      },
+    );
     return { beforeInterrupt, printed };
   }
 
@@ -141,6 +145,11 @@ describe("Ctrl-C in the middle of an intact file", () => {
       });
     }
   }
+
+  it("lets no check of diagnose pass", async () => {
+    expect(await runUntilHalf("broker-4.4/describe.pcap", "diagnose"))
+      .toContain("No check can pass: reading was stopped");
+  });
 });
 
 describe("kafka-wire decode with a log segment outside its directory", () => {

@@ -120,7 +120,8 @@ describe("a plan for a live cluster", () => {
   it("is not made while replicas are moving, which the audit does not count twice", async () => {
     const { cluster, dialer, run } = setUp("abcabc", {
       brokers: Array(7).fill({}),
-      topics: [{ name: "orders", assignments: [[1, 2, 3], [1, 2, 3]] }],
+      // The move adds more replicas than it removes, so the two lists cannot pass for each other.
+      topics: [{ name: "orders", assignments: [[1, 2], [1, 2]] }],
     });
     cluster.stop(7);
     await using admin = await connectAdmin({ dialer, bootstrapServers: "broker-1:9092" });
@@ -297,9 +298,10 @@ describe("a plan from a file", () => {
 
   it("is not advised for a capture with two clusters", async () => {
     const capture = captureResponses(...["a", "b"].map((clusterId, i) => {
-      const [brokers, topics] = [[node(1, "main"), node(2, CANARY)], [
-        metadataTopic("t", [1], [1]),
-      ]];
+      const [brokers, topics] = [
+        [node(1, "main"), node(2, CANARY)],
+        [metadataTopic("t", [1], [1])],
+      ];
       return {
         server: i + 1,
         apiKey: 3,

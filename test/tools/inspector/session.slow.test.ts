@@ -672,7 +672,7 @@ describe("The record viewer", () => {
     expect(session.getRecord(0).maskedAs).toBe("contents");
     expect(session.getRecord(0).parts.map(({ data }) => typeof data))
       .toEqual(["string", "string", "string"]);
-    session.showRecords();
+    await session.showRecords();
     await session.selectEvent(2);
     const { parts, maskedAs } = session.getRecord(0);
     expect(maskedAs).toBeUndefined();
@@ -681,6 +681,15 @@ describe("The record viewer", () => {
       { label: "Value", data: utf8(ORDER_JSON) },
       { label: "Header trace-id", data: utf8("abc") },
     ]);
+  });
+
+  it("keeps the password of a reading masked when contents are turned on", async () => {
+    const login = request(ApiKey.SaslAuthenticate, 1, 1, { authBytes: utf8("\0a\0hunter2") });
+    const session = await openSession(login.subarray(4));
+    await session.showRecords();
+    await session.selectEvent(listRows(session).find(({ title }) => title.includes("Sasl"))!.id);
+    const bytes = session.getBytes(0, login.length).map(({ value }) => value);
+    expect(String.fromCharCode(...bytes)).toContain("*".repeat("hunter2".length));
   });
 
   it("opens at the selected record of a log segment", async () => {
@@ -853,6 +862,13 @@ describe("The bytes of a log segment with showRecords", () => {
 
   it("show a batch whose records are shown", async () => {
     const segment = toBatch(utf8("paid"));
+    expect(await readBytes(segment, true)).toEqual({ hasValue: true, isMasked: false });
+    expect(await readBytes(segment, false)).toEqual(MASKED);
+  });
+
+  it("show the key of a tombstone, which is masked without that option", async () => {
+    const records = [{ timestamp: 1n, key: utf8("paid"), value: null }];
+    const segment = encodePlainBatch({ records });
     expect(await readBytes(segment, true)).toEqual({ hasValue: true, isMasked: false });
     expect(await readBytes(segment, false)).toEqual(MASKED);
   });
