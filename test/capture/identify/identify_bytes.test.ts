@@ -465,7 +465,8 @@ describe("identifyBytes with the option as", () => {
   it("shows a named message that has secrets without its size prefix", async () => {
     const frame = response(ApiKey.SaslAuthenticate, 1, 7, { errorCode: 58, errorMessage: "No" });
     expect((await identify(frame.subarray(4), { as: "SaslAuthenticateResponse:1" }))[0]!.event)
-      .toMatchObject({ message: { errorCode: 58, errorMessage: "No" } });
+      // Without its request, the text could be a quoted password.
+      .toMatchObject({ message: { errorCode: 58, errorMessage: "**" } });
   });
 
   it("shows a named message that has secrets if its header is certain or absent", async () => {
