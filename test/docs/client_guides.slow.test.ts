@@ -123,7 +123,7 @@ describeGuide("docs/guide/producing.md", {
     await expect(producer.ready()).rejects.toMatchObject({ reason: "CLOSED" });
   },
 
-  async "Send a consumed record on"(section) {
+  async "Forward a consumed record"(section) {
     section.kafka.appendRecords("orders", [{ key: "42", value: "paid", headers: { id: "1" } }]);
     const isCopied = async () =>
       expect(await section.kafka.readRecords("invoices"))

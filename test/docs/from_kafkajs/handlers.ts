@@ -411,7 +411,7 @@ export const HANDLERS: Comparison[] = [
   },
   {
     name: "the lag counts the batch in progress, unlike kafkajs's",
-    covers: ["[`lag` in `assignment()`](consuming.md#measure-lag), which also counts the batch"],
+    covers: ["The records of the current batch still count as lag"],
     prepare: (side) => side.createTopic(1).then(() => side.append(3, { value: "x".repeat(1_000) })),
     async kafkajs(side) {
       const lags: number[] = [];
@@ -465,7 +465,7 @@ export const HANDLERS: Comparison[] = [
     name: "a handler pauses its partition after its record, while another continues",
     covers: [
       "It returns no function, so call `consumer.resume(record)`",
-      "`isPaused` in `assignment()`",
+      "Each partition in `assignment()` has `isPaused`",
     ],
     prepare: (side) => side.createTopic(2, 3),
     async kafkajs(side) {

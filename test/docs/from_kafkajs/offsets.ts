@@ -72,7 +72,7 @@ export const OFFSETS: Comparison[] = [
       "Offsets are `bigint`s and timestamps are numbers, not strings",
       "`commitOffsets` needs `enableAutoCommit: false`, and rejects for a partition that is not",
       "`seek` throws until its partition is assigned",
-      "with `{ topic }` or each `{ topic, partition }`",
+      "Pass `{ topic }`, or an array of `{ topic, partition }`",
     ],
     prepare: (side) => Promise.all([side.createTopic(1), side.createTopic(1, 0, side.otherTopic)]),
     async kafkajs(side) {
@@ -298,7 +298,7 @@ export const OFFSETS: Comparison[] = [
   },
   {
     name: "a seek is committed even if no record follows, but here not at once",
-    covers: ["`seek` does not commit by itself: the next automatic commit has the new position"],
+    covers: ["`seek` does not commit by itself: the next automatic commit stores the new position"],
     prepare: (side) => side.createTopic(1, 5),
     async kafkajs(side) {
       const { topic } = side;
@@ -326,7 +326,7 @@ export const OFFSETS: Comparison[] = [
     name: "only one of two topics is read from the beginning, and only once",
     covers: [
       "If only some of your topics have `fromBeginning: true`",
-      'where `false` is `"latest"`',
+      'Write `"latest"` in place of `false`',
     ],
     prepare: (side) =>
       Promise.all([side.createTopic(1, 3), side.createTopic(1, 3, side.otherTopic)]),
