@@ -101,7 +101,8 @@ async function fetchConfigs(caller: Caller, resource: ConfigResource) {
   const request = {
     resources: [{ resourceType: type, resourceName: name, configurationKeys: null }],
   };
-  const { results } = await caller.call(DescribeConfigs, request, route).catch(rejectUnknownBroker);
+  const { results } = await caller.call(DescribeConfigs, request, route)
+    .catch(route && rejectUnknownBroker);
   // Version 0 has `isDefault` in place of `configSource`. Its brokers have no dynamic configs, so a
   // value that is not the default comes from the topic or from the broker's file, as Java assumes.
   const { DEFAULT_CONFIG, TOPIC_CONFIG, STATIC_BROKER_CONFIG } = ConfigSource;
