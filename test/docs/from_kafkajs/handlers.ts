@@ -151,7 +151,7 @@ export const HANDLERS: Comparison[] = [
   {
     name:
       "with maxWaitMs, partitions without a backlog share a batch, and so do not run concurrently",
-    covers: ["puts all partitions without a backlog in one batch"],
+    covers: ["each batch would span all partitions"],
     prepare: (side) => side.createTopic(8, 4),
     kafkajs: (side) => runFourBatches(side),
     async kafkaWire(side) {
@@ -287,7 +287,7 @@ export const HANDLERS: Comparison[] = [
   },
   {
     name: "a rebalance in the middle of a batch repeats no record",
-    covers: ["Nothing. But a record or a batch must finish within `maxPollIntervalMs`"],
+    covers: ["Not needed. But a record or a batch must finish within `maxPollIntervalMs`"],
     prepare: (side) => side.createTopic(1, 5),
     async kafkajs(side) {
       const consumer = await side.connectKafkajsConsumer();

@@ -70,7 +70,7 @@ export const OFFSETS: Comparison[] = [
     name: "calls that kafkajs accepts are rejected if they have not been translated",
     covers: [
       "Offsets are `bigint`s and timestamps are numbers, not strings",
-      "`commitOffsets` needs `enableAutoCommit: false`, and rejects for a partition that is not",
+      "`commitOffsets` needs `enableAutoCommit: false`. It fails if you name a partition that is not",
       "`seek` throws until its partition is assigned",
       "Pass `{ topic }`, or an array of `{ topic, partition }`",
     ],
@@ -264,7 +264,7 @@ export const OFFSETS: Comparison[] = [
   },
   {
     name: "a seek from a batch handler applies after the batch",
-    covers: ["A `seek` applies after it"],
+    covers: ["A `seek` takes effect when the batch has ended"],
     prepare: (side) => side.createTopic(1, 4),
     async kafkajs(side) {
       const consumer = await side.connectKafkajsConsumer();

@@ -80,7 +80,7 @@ export const PRODUCING: Comparison[] = [
   },
   {
     name: "a record of 2 MB that compresses well is written once maxRequestSize allows it",
-    covers: ["**`maxRequestSize`, 1 MiB before compression.** Raise it for larger records"],
+    covers: ["**`maxRequestSize`, 1 MiB before compression.** Raise it if a record is larger"],
     prepare: (side) => side.createTopic(1),
     async kafkajs(side) {
       const producer = await side.connectKafkajsProducer();
