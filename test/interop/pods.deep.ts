@@ -29,7 +29,7 @@ const admin = await connectAdmin({ bootstrapServers });
 const until = <T>(check: () => T | Promise<T>) => eventually(check, 90_000);
 
 const guide = readFileSync("docs/guide/proposals.md", "utf8")
-  .split("\n## Pods\n")[1]!.split("### What needs the proposal")[0]!;
+  .split("\n## Pods\n")[1]!.split("### What today's Kafka cannot do")[0]!;
 const listBlocks = (language: string) =>
   Array.from(guide.matchAll(RegExp(`\`\`\`${language}\n(.*?)\n\`\`\``, "gs")), ([, text]) => text!);
 const [setup, apply, sendRegular, member, canaryMember, sendCanary, sendWithRule, undo] =
