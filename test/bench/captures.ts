@@ -208,6 +208,7 @@ async function measureCapture(
   });
   const commandCases = cases.map(({ name, own, tshark }): CommandCase<Capture> => ({
     name,
+    isCpuBound: true,
     own: (capture, runtime): Command =>
       createPrinter("kafka-wire", toOwnArgs(capture, runtime, own.args), expect(own)),
     rival: (capture): Command =>

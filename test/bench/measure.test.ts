@@ -65,6 +65,25 @@ describe("compare", () => {
   });
 });
 
+describe("compare, with paired samples", () => {
+  const paired = (library: Library, ...times: number[]) => (
+    { ...result(library, ...times), isPaired: true }
+  );
+  const own = paired("kafka-wire", 10, 20, 40);
+
+  it("finds a lead although the machine's speed has changed by more", () => {
+    const rival = paired("kafka-ts", 12.5, 22, 48);
+    expect(compare([own, paired("kafkajs", 30, 21.5, 80), rival], "cpuMicros"))
+      .toEqual({ rival, ratio: 1.2, lowest: 1.075, highest: 1.25, verdict: "ahead" });
+  });
+
+  it("calls a difference unclear if two processes of one build could have it", () => {
+    for (const times of [[10.3, 20.6, 41.2], [9.7, 19.4, 38.8]]) {
+      expect(compare([own, paired("kafka-ts", ...times)], "cpuMicros")?.verdict).toBe("unclear");
+    }
+  });
+});
+
 describe("runContest", () => {
   const own = contender("kafka-wire", { cpuMicros: 100, wallMicros: 100 });
 

@@ -61,6 +61,8 @@ export interface Result {
   readonly usage?: string;
   /** Empty after a failure. */
   readonly samples: readonly Sample[];
+  /** Whether each sample has met the same noise as the others of its round. See pairing.ts. */
+  readonly isPaired?: boolean;
   readonly failure?: string;
 }
 
@@ -83,14 +85,16 @@ export interface Row {
   /** The size of a capture. */
   readonly inputBytes?: number;
   readonly results: readonly Result[];
+  /** A second kafka-wire, which was measured like a rival. */
+  readonly control?: Result | undefined;
 }
 
 /** Samples the libraries in turns, so that a temporary slowdown affects all of them. */
-export async function takeTurns(
+export async function takeTurns<T>(
   rounds: number,
-  samplers: ReadonlyMap<string, () => Promise<Sample>>,
-): Promise<Result[]> {
-  const results = [...samplers.keys()].map((library) => ({ library, samples: [] as Sample[] }));
+  samplers: ReadonlyMap<string, () => Promise<T>>,
+): Promise<{ library: string; samples: T[] }[]> {
+  const results = [...samplers.keys()].map((library) => ({ library, samples: [] as T[] }));
   for (let round = 0; round < rounds; round++) {
     for (const it of rotate(results, round)) it.samples.push(await samplers.get(it.library)!());
   }
@@ -180,14 +184,17 @@ function getGroup({ library }: Result): Group {
   return (["kafka-wire", ...OPTIONAL_CLIENTS] as const).find((it) => it === library) ?? "peers";
 }
 
+/** Two processes of one build can differ by this factor in every round. */
+export const MIN_PAIRED_LEAD = 1.05;
+
 export interface Comparison {
-  /** The result with the best median. */
+  /** The result with the lowest ratio. */
   readonly rival: Result;
-  /** The rival's median divided by kafka-wire's. */
+  /** The rival's cost divided by kafka-wire's. */
   readonly ratio: number;
-  /** The best round of any rival divided by kafka-wire's worst. */
+  /** The lowest ratio between a round of any rival and one of kafka-wire. */
   readonly lowest: number;
-  /** The rival's worst round divided by kafka-wire's best. */
+  /** The highest ratio between a round of the rival and one of kafka-wire. */
   readonly highest: number;
   /** It is unclear unless the difference is larger than the spread between rounds. */
   readonly verdict: "ahead" | "unclear" | "behind";
@@ -200,17 +207,34 @@ export function compare(
   group: Group = "peers",
   own: Result = results[0]!,
 ): Comparison | undefined {
-  const rivals = rank(results.filter((it) => getGroup(it) === group), metric);
-  const [rival] = rivals;
-  if (!rival) return undefined;
-  const ownValues = listValues(own, metric);
-  const ratio = getMedian(rival, metric) / getMedian(own, metric);
-  const lowest = Math.min(...rivals.flatMap((it) => listValues(it, metric))) /
-    Math.max(...ownValues);
-  const highest = Math.max(...listValues(rival, metric)) / Math.min(...ownValues);
+  const rivals = results.filter((it) => getGroup(it) === group && hasMetric(it, metric))
+    .map((rival) => ({ rival, ...divide(rival, own, metric) }))
+    .sort((a, b) => a.ratio - b.ratio);
+  if (!rivals[0]) return undefined;
+  const { rival, ratio, highest } = rivals[0];
+  const lowest = Math.min(...rivals.map((it) => it.lowest));
   const hasSpread = own.samples.length > 1 && rival.samples.length > 1;
-  const verdict = lowest > 1 && hasSpread ? "ahead" : highest < 1 ? "behind" : "unclear";
+  const margin = own.isPaired ? MIN_PAIRED_LEAD : 1;
+  const isAhead = lowest > margin && hasSpread;
+  const verdict = isAhead ? "ahead" : highest < 1 / margin ? "behind" : "unclear";
   return { rival, ratio, lowest, highest, verdict };
+}
+
+/**
+ * Divides one cost by another. Paired samples are divided round by round, and the ratio is the
+ * median of those ratios. Otherwise any round may meet any other, and it is that of the medians.
+ */
+export function divide(
+  result: Result,
+  own: Result,
+  metric: Metric,
+): Pick<Comparison, "ratio" | "lowest" | "highest"> {
+  const [values, ownValues] = [listValues(result, metric), listValues(own, metric)];
+  const ratios = values.flatMap((value, round) =>
+    own.isPaired ? value / ownValues[round]! : ownValues.map((it) => value / it)
+  );
+  const ratio = own.isPaired ? findMedian(ratios) : findMedian(values) / findMedian(ownValues);
+  return { ratio, lowest: Math.min(...ratios), highest: Math.max(...ratios) };
 }
 
 /** Returns the usage of a library that has the best median. */
@@ -233,7 +257,11 @@ export function hasMetric(result: Result, metric: Metric): boolean {
 }
 
 export function getMedian(result: Pick<Result, "samples">, metric: Metric): number {
-  const values = listValues(result, metric).sort((a, b) => a - b);
+  return findMedian(listValues(result, metric));
+}
+
+function findMedian(unsorted: readonly number[]): number {
+  const values = unsorted.toSorted((a, b) => a - b);
   return (values[(values.length - 1) >> 1]! + values[values.length >> 1]!) / 2;
 }
 

@@ -69,7 +69,7 @@ export function createConsumeCommand(
 function createSender(library: string, args: string[], { target, count }: Dataset): Command {
   async function measure(): Promise<Sample> {
     const before = await target.countRecords();
-    const sample = await timeCommand(args, LINES_FILE);
+    const sample = await timeCommand(args, { input: LINES_FILE });
     const written = await target.countRecords() - before;
     assert.equal(written, count, `${args.join(" ")} wrote ${written} of ${count} records`);
     return sample;

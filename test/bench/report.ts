@@ -4,12 +4,14 @@ import { HIGHLIGHTS } from "./highlights.ts";
 import {
   compare,
   type Comparison,
+  divide,
   findBest,
   getMedian,
   type Group,
   hasMetric,
   JAVASCRIPT_CLIENTS,
   type Metric,
+  MIN_PAIRED_LEAD,
   OPTIONAL_CLIENTS,
   type Result,
   type Row,
@@ -33,14 +35,14 @@ const ARROW = " → ";
 const MIN_GAIN = 1.02;
 
 /** Formats a row for the terminal: the medians of every usage, and the rounds of the first metric. */
-export function formatRow({ name, runtime, results }: Row): string {
-  const lines = results.map((result) => {
+export function formatRow({ name, runtime, results, control }: Row): string {
+  const lines = [...results, ...control ? [control] : []].map((result) => {
     const { library, usage = "", samples, failure } = result;
     const title = `  ${library} ${usage.replaceAll("`", "")}`.trimEnd();
     if (failure !== undefined) return `${title}\n    failed: ${failure}`;
     const metrics = ALL_METRICS.filter((it) => hasMetric(result, it));
     const first = metrics[0]!;
-    const ratio = formatRatio(getMedian(result, first) / getMedian(results[0]!, first));
+    const ratio = formatRatio(divide(result, results[0]!, first).ratio);
     const medians = metrics.map((it) => `${METRICS[it][0]} ${formatMedian(result, it)}`);
     medians[0] += ` (${samples.map((it) => METRICS[first][1](it[first]!)).join(", ")})`;
     return `${title}\n    ${ratio}× ${medians.join(", ")}`;
@@ -93,6 +95,7 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
     tools: () => formatByRuntime(sort("tools"), "cpuMicros", notes),
     usages: () => notes.format(),
     failures: () => formatFailures(rows),
+    control: () => formatControls(rows),
     environment: () => environment,
   };
   return template.replace(/{{(\w+)}}/g, (_, name) => parts[name]!());
@@ -148,6 +151,23 @@ function formatOwnUsages({ results }: Row, notes: UsageNotes): string {
     }),
   ]);
   return formatTable(["Usage", "CPU time", "Ratio", "Peak memory", "Ratio"], usages);
+}
+
+/** Formats a table with the ratios of kafka-wire to itself. */
+function formatControls(rows: readonly Row[]): string {
+  const controlled = rows.filter(({ control }) => control);
+  if (controlled.length === 0) throw new Error("The page needs a control, which the results lack");
+  const byKind = Map.groupBy(
+    controlled,
+    ({ section }) => section === "captures" || section === "tools" ? "Commands" : "Codecs",
+  );
+  const lines = [...byKind].map(([kind, ofKind]) => {
+    const ratios = ofKind.map((it) => divide(it.control!, it.results[0]!, "cpuMicros").ratio);
+    const range = [Math.min(...ratios), Math.max(...ratios)].map((it) => `${formatRatio(it)}×`);
+    const close = ratios.filter((it) => Math.max(it, 1 / it) <= MIN_PAIRED_LEAD);
+    return [kind, `${ratios.length}`, `${close.length}`, ...range];
+  });
+  return formatTable(["Control", "Cases", "Within 5 %", "Lowest ratio", "Highest ratio"], lines);
 }
 
 /** Returns a line of the summary, or none if the group has no such results. */

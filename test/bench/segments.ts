@@ -12,6 +12,7 @@ const JVM_FLAGS = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
 
 export const SEGMENT_CASE: CommandCase<Dataset> = {
   name: "CLI decode log segments",
+  isCpuBound: true,
   own(dataset, runtime) {
     const options = ["--details", "all", "--show-records"];
     const args = toCliArgs(runtime, "decode", ...options, ...listSegments(dataset));
