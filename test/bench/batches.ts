@@ -37,19 +37,19 @@ const PRODUCER = { producerId: 7n, producerEpoch: 0, baseSequence: 0 };
 
 export const BATCH_CASES: CodecCase[] = [
   ...BATCH_SHAPES.flatMap((shape) => CODECS.map((codec) => createWriteCase(shape, codec))),
+  // Of the peers, only @kafkats/client can verify checksums.
   ...BATCH_SHAPES.flatMap((shape) => [
-    createReadCase(shape, "none", "none, checksums off", {
-      "kafka-wire": readWithKafkaWire({ crc: "skip" }),
-      ...createUncheckedReaders(),
-    }),
-    createReadCase(shape, "none", "none, checksums on", {
+    createReadCase(shape, "none", "checksums on", {
       "kafka-wire": readWithKafkaWire(),
       "@kafkats/client": readWithKafkatsClient({ verifyCrc: true }),
     }),
-    ...CODECS.filter((codec) => codec !== "none").map((codec) =>
-      createReadCase(shape, codec, codec, {
-        "kafka-wire": readWithKafkaWire(),
-        ...createUncheckedReaders(),
+    ...CODECS.map((codec) =>
+      createReadCase(shape, codec, "checksums off", {
+        "kafka-wire": readWithKafkaWire({ crc: "skip" }),
+        "@platformatic/kafka": readWithPlatformatic,
+        "kafkajs": readWithKafkajs(),
+        "@kafkats/client": readWithKafkatsClient({ verifyCrc: false }),
+        "kafka-ts": readWithKafkaTs(),
       })
     ),
   ]),
@@ -138,7 +138,7 @@ function createReadCase(
     return () => read(bytes);
   };
   return {
-    name: `read ${shape.name}, ${title}`,
+    name: `read ${shape.name}, ${codec}, ${title}`,
     units: shape.count,
     setups: Object.fromEntries(Object.entries(readers).map(([name, read]) => [name, verify(read)])),
   };
@@ -172,16 +172,6 @@ function rewrite(bytes: Uint8Array): Uint8Array {
   return rewriteBatch(readBatch(bytes), PRODUCER);
 }
 
-/** Of the peers, only @kafkats/client can verify checksums. */
-function createUncheckedReaders(): Record<string, Read> {
-  return {
-    "@platformatic/kafka": readWithPlatformatic,
-    "kafkajs": readWithKafkajs(),
-    "@kafkats/client": readWithKafkatsClient({ verifyCrc: false }),
-    "kafka-ts": readWithKafkaTs(),
-  };
-}
-
 /** Throws unless the keys and values are the expected ones. */
 function assertSameRecords(found: readonly ReadRecord[], expected: SampleRecord[]): void {
   const format = ({ key, value }: ReadRecord) => `${Buffer.from(key!)}: ${Buffer.from(value!)}`;
@@ -195,7 +185,6 @@ function readWithKafkaWire(options?: { crc: "skip" }): Read {
   };
 }
 
-/** Leaves the batch in several buffers, because the client joins them once for the whole request. */
 function writeWithPlatformatic(records: SampleRecord[], compression: Codec): platformatic.Writer {
   const messages = records as platformatic.MessageRecord[]; // Their topics are not needed here.
   return platformatic.createRecordsBatch(messages, { compression });
