@@ -65,13 +65,16 @@ async function* toSource(chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Arra
 /** A stream without a queue, which asks for a chunk only when it is read. */
 function toStream(chunks: Iterable<Uint8Array>): ReadableStream<Uint8Array> {
   const iterator = chunks[Symbol.iterator]();
-  return new ReadableStream({
-    pull(controller) {
-      const { done, value } = iterator.next();
-      if (done) controller.close();
-      else controller.enqueue(value);
+  return new ReadableStream(
+    {
+      pull(controller) {
+        const { done, value } = iterator.next();
+        if (done) controller.close();
+        else controller.enqueue(value);
+      },
     },
-  }, { highWaterMark: 0 });
+    { highWaterMark: 0 },
+  );
 }
 
 async function collect(events: AsyncIterable<unknown>): Promise<unknown[]> {

@@ -310,10 +310,12 @@ const FATAL: readonly Entry[] = [
 ];
 
 const FAMILIES = new Map(
-  ([["routine", [ROUTINE]], ["recovered", RECOVERED], ["retriable", RETRIABLE], [
-    "fatal",
-    FATAL,
-  ]] as const)
+  ([
+    ["routine", [ROUTINE]],
+    ["recovered", RECOVERED],
+    ["retriable", RETRIABLE],
+    ["fatal", FATAL],
+  ] as const)
     .flatMap(([impact, entries]) =>
       entries.flatMap(([names, advice]) => {
         const family: ErrorFamily = { impact, advice };

@@ -190,9 +190,10 @@ let sharedClients: ClientsByLabels | undefined;
 export function registerMetrics(prometheus: PromClient, options: MetricsOptions = {}): void {
   const functions = ["Counter", "Gauge", "register.registerMetric"];
   const aRegistry = withFunctions("a Registry", ["getSingleMetric", "registerMetric"]);
-  validateOptions({ prometheus }, {
-    prometheus: withFunctions('the package "prom-client"', functions),
-  });
+  validateOptions(
+    { prometheus },
+    { prometheus: withFunctions('the package "prom-client"', functions) },
+  );
   validateOptions(options, { registry: { ...aRegistry, required: false } });
   const { registry = prometheus.register } = options;
   if (typeof WeakRef === "undefined") {

@@ -120,8 +120,8 @@ import type { Api } from "../wire/mod.ts";
 
 /** The client side of every API, sorted by name. */
 export const clientApis: readonly Api<object, object>[] = ${
-    formatArray(apis.map(({ name }) => name))
-  };`);
+  formatArray(apis.map(({ name }) => name))
+};`);
 }
 
 /** Emits `catalog/secrets.ts`. */
@@ -183,13 +183,13 @@ export interface FieldLocation {
 
 /** The fields that hold record batches. */
 export const recordFields: readonly FieldLocation[] = ${
-    select(({ type }) => type.kind === "records")
-  };
+  select(({ type }) => type.kind === "records")
+};
 
 /** The fields that hold a topic ID. */
 export const topicIdFields: readonly FieldLocation[] = ${
-    select(({ name, type }) => name === "TopicId" && type.kind === "uuid")
-  };
+  select(({ name, type }) => name === "TopicId" && type.kind === "uuid")
+};
 
 /** A tagged field that the first flexible version of its message does not have. */
 export interface LateTag extends FieldLocation {

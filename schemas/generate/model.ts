@@ -258,10 +258,10 @@ function splitIntoCases(context: Versions, render: (version: number) => string):
   const found = splitIntoRuns(context, render);
   const [high, middle, low] = found;
   if (found.length === 3 && high!.text === low!.text) {
-    return [{ test: formatRangeTest(middle!, context), text: middle!.text }, {
-      test: "",
-      text: low!.text,
-    }];
+    return [
+      { test: formatRangeTest(middle!, context), text: middle!.text },
+      { test: "", text: low!.text },
+    ];
   }
   return found.map(({ lowest, text }, i) => ({
     test: i === found.length - 1 ? "" : `version >= ${lowest}`,

@@ -57,10 +57,12 @@ describe("Subscriptions and assignments", () => {
   it("stay bytes if they are invalid or belong to another protocol type", () => {
     const subscription = encodeSubscription({ topics: ["orders"] });
     const isOpened = (metadata: Uint8Array, protocolType: string) =>
-      formatEventAsJson(response({ protocolType: null, members: [{ metadata }] }, {
-        apiName: "JoinGroup",
-        request: { topics: [], groups: ["g"], protocolType },
-      })).includes("consumerSubscription");
+      formatEventAsJson(
+        response(
+          { protocolType: null, members: [{ metadata }] },
+          { apiName: "JoinGroup", request: { topics: [], groups: ["g"], protocolType } },
+        ),
+      ).includes("consumerSubscription");
     expect(isOpened(subscription, "consumer")).toBe(true);
     expect(isOpened(subscription, "connect")).toBe(false);
     expect(isOpened(subscription.subarray(0, 9), "consumer")).toBe(false);

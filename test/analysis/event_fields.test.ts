@@ -44,10 +44,10 @@ describe("findTopics", () => {
 describe("findErrors", () => {
   it("names the topic of an ID and the group of the request", () => {
     const partitions = [{ partitionIndex: 0, errorCode: 0 }, { partitionIndex: 2, errorCode: 6 }];
-    const event = response({ responses: [{ topicId: "id", partitions }] }, {
-      topicNames: { id: "orders" },
-      request: { topics: ["orders"], groups: ["billing"] },
-    });
+    const event = response(
+      { responses: [{ topicId: "id", partitions }] },
+      { topicNames: { id: "orders" }, request: { topics: ["orders"], groups: ["billing"] } },
+    );
     expect(findErrors(event)).toMatchObject([
       { code: 6, topic: "orders", partition: 2, group: "billing" },
     ]);

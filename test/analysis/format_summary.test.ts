@@ -136,10 +136,10 @@ describe("formatSummary", () => {
     ]);
   });
   it("lists gaps and warnings, and notes an incomplete summary", () => {
-    const warnings = [{ code: "capture-truncated", count: 1 }, {
-      code: "b\u001b[2J",
-      count: 1_000,
-    }];
+    const warnings = [
+      { code: "capture-truncated", count: 1 },
+      { code: "b\u001b[2J", count: 1_000 },
+    ];
     expect(
       format({ gaps: { count: 2, bytes: 1_460, missing: 1_448 }, warnings, cut: true }),
     ).toEqual([

@@ -33,11 +33,12 @@ class Player {
   /** Joins a classic group as its leader, whose response lists the `members`. */
   join(member: string, generationId: number, members: string[], fields: object = {}): void {
     const protocols = [{ name: "range", metadata: encodeSubscription({ topics: ["a"] }, 0) }];
-    this.exchange(ApiKey.JoinGroup, member, { protocolType: "consumer", protocols, ...fields }, {
-      generationId,
-      leader: member,
-      members: members.map((memberId) => ({ memberId })),
-    });
+    this.exchange(
+      ApiKey.JoinGroup,
+      member,
+      { protocolType: "consumer", protocols, ...fields },
+      { generationId, leader: member, members: members.map((memberId) => ({ memberId })) },
+    );
   }
 
   /** Sends a KIP-848 heartbeat, whose response assigns `partitions` of topic `a`. */
@@ -198,11 +199,10 @@ describe("A member whose MEMBER_ID_REQUIRED response is captured after its next 
       const event of [
         request({ ...join, memberId: "" }, { apiKey, id: 1 }),
         request({ ...join, memberId: "m" }, { apiKey, id: 2 }),
-        response({ ...joined, errorCode: ErrorCode.MEMBER_ID_REQUIRED }, {
-          apiKey,
-          id: 3,
-          pairedWith: 1,
-        }),
+        response(
+          { ...joined, errorCode: ErrorCode.MEMBER_ID_REQUIRED },
+          { apiKey, id: 3, pairedWith: 1 },
+        ),
         response({ ...joined, errorCode: 0 }, { apiKey, id: 4, pairedWith: 2 }),
       ]
     ) player.traffic.add(event);

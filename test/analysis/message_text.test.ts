@@ -72,10 +72,10 @@ describe("The line of a frame", () => {
         return { index, errorCode, baseOffset: errorCode ? -1n : 7n };
       }),
     }));
-    const event = response({ responses, throttleTimeMs: 1_500 }, {
-      apiName: "Produce",
-      version: 9,
-    });
+    const event = response(
+      { responses, throttleTimeMs: 1_500 },
+      { apiName: "Produce", version: 9 },
+    );
     expect(describeEvent(event)).toBe(
       "NOT_LEADER_OR_FOLLOWER for t195[0-1,3-49], t196[0-1,3-49], t197[0-1,3-49] … 2 more  " +
         "throttled 1,500 ms  t0-0 (baseOffset=7), t0-1 (baseOffset=7), t0-2 (baseOffset=7), t0-3 (baseOffset=7) … 9,996 more",

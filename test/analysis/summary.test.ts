@@ -187,11 +187,12 @@ describe("Summary API statistics", () => {
         { errorCode: 0, partitions: [partition(0), partition(i % 2 ? 5 : 0)] },
         { errorCode: i === 1 ? 3 : 0, partitions: [] },
       ];
-      recorder.exchange(metadata(12), {}, {
-        throttleTimeMs: i === 7 ? 250 : 0,
-        topics,
-        errorCode: 0,
-      }, i);
+      recorder.exchange(
+        metadata(12),
+        {},
+        { throttleTimeMs: i === 7 ? 250 : 0, topics, errorCode: 0 },
+        i,
+      );
     }
     recorder.exchange(metadata(9), {}, { throttleTimeMs: 1, topics: [], errorCode: -1 }, 2);
     recorder.exchange(fetch(12), {}, { throttleTimeMs: 0, responses: [] }, 501);

@@ -68,9 +68,10 @@ describe("EventFormatter", () => {
   });
 
   it("prints every field below the line with details set to all", () => {
-    const fetch = request({ topics: [{ topicId: "AAAAAAAAAAAAAAAAAAAABQ", partitions: [1, 2] }] }, {
-      topicNames: { AAAAAAAAAAAAAAAAAAAABQ: "orders" },
-    });
+    const fetch = request(
+      { topics: [{ topicId: "AAAAAAAAAAAAAAAAAAAABQ", partitions: [1, 2] }] },
+      { topicNames: { AAAAAAAAAAAAAAAAAAAABQ: "orders" } },
+    );
     const long = response({
       hosts: Array.from({ length: 20 }, (_, i) => `host-${i}`),
       items: Array.from({ length: 9 }, (_, i) => ({ id: i, text: "x".repeat(36), more: [{}, {}] })),
@@ -135,13 +136,10 @@ describe("EventFormatter", () => {
   it("prints flags, missing bytes, fallback versions and issue counts", () => {
     const lines = formatEvents([
       response({}, { flags: ["truncated", "late-pair"], range: byteRange(100, 40), enclosedBy: 7 }),
-      response({}, {
-        apiKey: 18,
-        apiName: "ApiVersions",
-        version: 0,
-        requestedVersion: 4,
-        trailingBytes: 4,
-      }),
+      response(
+        {},
+        { apiKey: 18, apiName: "ApiVersions", version: 0, requestedVersion: 4, trailingBytes: 4 },
+      ),
       response({}, { issues: [issue, issue] as never }),
     ], { details: "none" });
     expect(lines).toEqual([
@@ -173,13 +171,15 @@ describe("EventFormatter", () => {
       return rest;
     });
     const set = { path: ["responses", 0], topic: "orders", partition: 4 };
-    const fetch = response({ responses: [{ topic: "orders" }] }, {
-      records: [{ ...set, batches: [{ ...header, records }] }, {
-        ...set,
-        partition: 5,
-        batches: [],
-      }],
-    });
+    const fetch = response(
+      { responses: [{ topic: "orders" }] },
+      {
+        records: [
+          { ...set, batches: [{ ...header, records }] },
+          { ...set, partition: 5, batches: [] },
+        ],
+      },
+    );
     expect(formatEvents([fetch], { details: "all" })).toEqual([
       "   3    0.000000  c0 ← Metadata v12              #1     344 B  client etl  0.300 ms  8 records: orders",
       "      responses=[{topic=orders}]",

@@ -62,21 +62,24 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
   const parts: Record<string, () => string> = {
     highlights: () => formatHighlights(rows),
     summary: () =>
-      formatTable(["Comparison", "Ahead", "Within the spread", "Behind", "Weakest case"], [
-        ...summarize("Messages", select("messages"), "cpuMicros"),
-        ...summarize("Record batches", select("batches"), "cpuMicros"),
-        ...summarize("JSON and tracing", select("inspection"), "cpuMicros"),
-        ...summarize("Captures", select("captures"), "cpuMicros"),
-        ...summarize("Other commands", select("tools"), "cpuMicros"),
-        ...ALL_METRICS.flatMap((metric) => summarize("JavaScript clients", clients, metric)),
-        ...summarize("JavaScript clients, cold start", select("coldStart"), "startMicros"),
-        ...summarize("JavaScript clients at a distance", select("wide"), "wallMicros"),
-        ...OPTIONAL_CLIENTS.flatMap((name) => [
-          ...summarize(name, clients, "cpuMicros", name),
-          ...summarize(name, clients, "wallMicros", name),
-          ...summarize(`${name} at a distance`, select("wide"), "wallMicros", name),
-        ]),
-      ]),
+      formatTable(
+        ["Comparison", "Ahead", "Within the spread", "Behind", "Weakest case"],
+        [
+          ...summarize("Messages", select("messages"), "cpuMicros"),
+          ...summarize("Record batches", select("batches"), "cpuMicros"),
+          ...summarize("JSON and tracing", select("inspection"), "cpuMicros"),
+          ...summarize("Captures", select("captures"), "cpuMicros"),
+          ...summarize("Other commands", select("tools"), "cpuMicros"),
+          ...ALL_METRICS.flatMap((metric) => summarize("JavaScript clients", clients, metric)),
+          ...summarize("JavaScript clients, cold start", select("coldStart"), "startMicros"),
+          ...summarize("JavaScript clients at a distance", select("wide"), "wallMicros"),
+          ...OPTIONAL_CLIENTS.flatMap((name) => [
+            ...summarize(name, clients, "cpuMicros", name),
+            ...summarize(name, clients, "wallMicros", name),
+            ...summarize(`${name} at a distance`, select("wide"), "wallMicros", name),
+          ]),
+        ],
+      ),
     clients: () => formatByRuntime(clients, "cpuMicros", notes),
     consumers: () => formatOwnUsages(findRow(rows, "consume, 100 B"), notes),
     optionalCpu: () => formatByGroup(clients, "cpuMicros", notes),

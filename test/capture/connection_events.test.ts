@@ -125,10 +125,11 @@ describe("failed connection attempts", () => {
   }
 
   it("reads ICMPv6 port unreachable", async () => {
-    const attempt = tcpOverIp({ address: "fd00::1", port: 50_000 }, {
-      address: "fd00::2",
-      port: 9092,
-    }, SYN);
+    const attempt = tcpOverIp(
+      { address: "fd00::1", port: 50_000 },
+      { address: "fd00::2", port: 9092 },
+      SYN,
+    );
     const icmp = concat(pack([[1, 1], [1, 4], [2, 0], [4, 0]]), attempt);
     const error = ipv6("fd00::2", "fd00::1", icmp, { protocol: 58 });
     const { events } = await readPackets([capturedAt(0, attempt), capturedAt(0.1, error)]);

@@ -100,8 +100,11 @@ describe("Every captured byte is in exactly one event", () => {
   it("when frames are evicted at limits.totalPendingBytes", () => {
     const streams = [0, 1].map((side) =>
       Array.from({ length: 5 }, (_, i) => {
-        const frames = Array.from({ length: 9 }, (_, n) =>
-          side === 0 ? metadataRequest(n) : metadataResponse(n, 12, undefined, 1 + (n + i) % 9));
+        const frames = Array.from(
+          { length: 9 },
+          (_, n) =>
+            side === 0 ? metadataRequest(n) : metadataResponse(n, 12, undefined, 1 + (n + i) % 9),
+        );
         return concat(...frames, ...(i === 4 ? [new Uint8Array(90).fill(255), ...frames] : []));
       })
     );

@@ -99,10 +99,10 @@ describeGroups("checkCluster's group steps", (group) => {
 
 describe("checkCluster's group steps", () => {
   for (
-    const [handlerMs, expected] of [[150, /warning .* falling behind/], [
-      60,
-      /passed .* catching up/,
-    ]] as const
+    const [handlerMs, expected] of [
+      [150, /warning .* falling behind/],
+      [60, /passed .* catching up/],
+    ] as const
   ) {
     scenario(`judge the trend of a handler that takes ${handlerMs} ms`, async (site) => {
       site.append(400);

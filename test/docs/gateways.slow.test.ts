@@ -148,10 +148,10 @@ describe("the example gateway", () => {
     const client = await connectTo(acme.port);
     const old = await client.call(messages.FindCoordinator, { key: "moved" }, { version: 3 });
     const found = await client.call(messages.FindCoordinator, { coordinatorKeys: ["moved"] });
-    expect([old, ...found.coordinators]).toMatchObject([{ nodeId: 1 }, {
-      key: "moved",
-      nodeId: 1,
-    }]);
+    expect([old, ...found.coordinators]).toMatchObject([
+      { nodeId: 1 },
+      { key: "moved", nodeId: 1 },
+    ]);
   });
 
   it("prefixes the topics in a member's subscription and assignment", async () => {

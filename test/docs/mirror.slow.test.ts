@@ -295,10 +295,10 @@ describe("mirror.ts", () => {
   });
 
   for (
-    const [change, problem] of [["truncated", "truncated below 2"], [
-      "recreated",
-      "Was it recreated?",
-    ]]
+    const [change, problem] of [
+      ["truncated", "truncated below 2"],
+      ["recreated", "Was it recreated?"],
+    ]
   ) {
     it(`does not continue in a topic that was ${change} while it was stopped`, async () => {
       const { source, target, mirror } = await startCopying();

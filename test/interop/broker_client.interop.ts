@@ -448,10 +448,14 @@ describe("topic names in versions that have topic IDs", () => {
         await createTopic(admin, name);
         // The commit comes first, so that it is the request that meets the stale ID.
         const committedOffset = BigInt(round);
-        const committed = await client.call(OffsetCommit, {
-          groupId: name,
-          topics: [{ name, partitions: [{ partitionIndex: 0, committedOffset }] }],
-        }, { route: group, ...pin(OffsetCommit) });
+        const committed = await client.call(
+          OffsetCommit,
+          {
+            groupId: name,
+            topics: [{ name, partitions: [{ partitionIndex: 0, committedOffset }] }],
+          },
+          { route: group, ...pin(OffsetCommit) },
+        );
         const read = await client.call(OffsetFetch, offsets, { route: group, ...pin(OffsetFetch) });
         const request = { acks: -1, timeoutMs: 30_000, topicData };
         const produced = await client.call(Produce, request, { route: leader, ...pin(Produce) });

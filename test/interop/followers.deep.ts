@@ -159,14 +159,18 @@ describe("a consumer with a rack", () => {
       ),
     );
     await eventually(async () => {
-      const classic = await admin.call(DescribeGroups, { groups: ["classic"] }, {
-        route: { coordinator: "group", key: "classic" },
-      });
+      const classic = await admin.call(
+        DescribeGroups,
+        { groups: ["classic"] },
+        { route: { coordinator: "group", key: "classic" } },
+      );
       const { memberMetadata } = classic.groups[0]!.members[0]!;
       expect(decodeSubscription(memberMetadata).rackId).toBe(clientRack);
-      const { groups } = await admin.call(ConsumerGroupDescribe, { groupIds: ["consumer"] }, {
-        route: { coordinator: "group", key: "consumer" },
-      });
+      const { groups } = await admin.call(
+        ConsumerGroupDescribe,
+        { groupIds: ["consumer"] },
+        { route: { coordinator: "group", key: "consumer" } },
+      );
       expect(groups[0]!.members).toMatchObject([{ rackId: clientRack }]);
     }, 90_000);
     await Promise.all(members.map((it) => it.close()));

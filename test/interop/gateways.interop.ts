@@ -29,10 +29,11 @@ const runKcat = (gateway: typeof acme, args: string, input: readonly string[] = 
 
 describe("through the example gateway", () => {
   const values = range(20).map((i) => `v${i}`);
-  const cases = [["kcat", kcat], ["classic", java("classic")], [
-    "kip848",
-    java("consumer"),
-  ]] as const;
+  const cases = [
+    ["kcat", kcat],
+    ["classic", java("classic")],
+    ["kip848", java("consumer")],
+  ] as const;
 
   it("Kafka's tools create, configure and describe a topic", async () => {
     await runTool(acme, "topics", "--create --topic orders --replica-assignment 1,2");

@@ -236,8 +236,10 @@ it("a new share group gets an old job, and check notices one that skips them", a
 
 it("npm run test:cluster passes, and leaves no topic or group", async () => {
   await using admin = await connectAdmin({ bootstrapServers: address });
-  const list =
-    async () => [await admin.listTopics(), (await admin.listGroups()).map((it) => it.groupId)];
+  const list = async () => [
+    await admin.listTopics(),
+    (await admin.listGroups()).map((it) => it.groupId),
+  ];
   const before = await list();
   // That step waits for a heartbeat, which takes five seconds.
   const program = startClusterTest(

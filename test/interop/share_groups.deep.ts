@@ -137,12 +137,15 @@ describe("share consumers on three nodes", () => {
   it("share the work among three processes", async () => {
     const sizes = { partitions: PARTITIONS.length, replicationFactor: NODES.length };
     await admin.createTopics([{ name: INPUT, ...sizes }]);
-    await admin.alterConfigs({ group: GROUP }, {
-      "share.auto.offset.reset": "earliest",
-      "share.isolation.level": "read_committed",
-      "share.record.lock.duration.ms": `${LOCK_MS}`,
-      "share.delivery.count.limit": `${DELIVERY_LIMIT}`,
-    });
+    await admin.alterConfigs(
+      { group: GROUP },
+      {
+        "share.auto.offset.reset": "earliest",
+        "share.isolation.level": "read_committed",
+        "share.record.lock.duration.ms": `${LOCK_MS}`,
+        "share.delivery.count.limit": `${DELIVERY_LIMIT}`,
+      },
+    );
     await writeTransactions();
     producers.start("producer");
     for (const slot of SLOTS) workers.start(slot);

@@ -231,9 +231,7 @@ for (const [form, wrap] of Object.entries(VIEWS)) {
         // The application supplies zstd, and its functions may return views too.
         const compressors = { zstd: (plain: Uint8Array) => wrap(storedZstd(plain)) };
         const zstd: records.Decompress = async (...args) => wrap(await decompressors.zstd(...args));
-        const bytes = await records.encodeBatch({ ...toBatch(wrap(WORD)), codec }, {
-          compressors,
-        });
+        const bytes = await records.encodeBatch({ ...toBatch(wrap(WORD)), codec }, { compressors });
         const [batch] = records.readBatches(wrap(bytes));
         expect(await records.openBatch(batch!, { decompressors: { zstd } })).toMatchObject([
           toRecord(WORD),

@@ -53,10 +53,10 @@ describe("through the proxy", () => {
 
   it("a client cannot log in after the proxy has", async () => {
     const sasl = { mechanism: "PLAIN", ...alice } as const;
-    const { proxy, errors } = await start({ sasl: { users: { alice: "secret" } } }, {
-      sasl,
-      tls: false,
-    });
+    const { proxy, errors } = await start(
+      { sasl: { users: { alice: "secret" } } },
+      { sasl, tls: false },
+    );
     await expect(connectBroker({ ...toEndpoint(proxy), tls: false, sasl }))
       .rejects.toMatchObject({ errorCode: ErrorCode.ILLEGAL_SASL_STATE });
     await eventually(() => expect(errors).toEqual([expect.stringContaining("Remove the SASL")]));
@@ -68,10 +68,12 @@ describe("through the proxy", () => {
     options: Partial<StartProxyOptions>,
     why: RegExp,
   ][] = [
-    ["its password is wrong", { sasl: { users: { alice: "other" } } }, {
-      tls: false,
-      sasl: { mechanism: "PLAIN", ...alice },
-    }, /AUTH_FAILED/],
+    [
+      "its password is wrong",
+      { sasl: { users: { alice: "other" } } },
+      { tls: false, sasl: { mechanism: "PLAIN", ...alice } },
+      /AUTH_FAILED/,
+    ],
     ["the certificate is not trusted", { tls: SERVER_TLS }, { tls: true }, /TLS_IDENTITY/],
     ["the listener has no TLS", {}, { tls }, /listener uses TLS/],
     ["a rule rejects the address", {}, { redirector: '* => reject "no route"' }, /no route/],

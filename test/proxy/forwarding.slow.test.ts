@@ -186,10 +186,12 @@ describe("the proxy", () => {
     await exchange(
       connection,
       encodeRequestFrame(SaslHandshake, { correlationId: 1 }, { mechanism: "PLAIN" }, 0),
-      encodeResponseFrame(SaslHandshakeServer, { correlationId: 1 }, {
-        errorCode: 0,
-        mechanisms: [],
-      }, 0),
+      encodeResponseFrame(
+        SaslHandshakeServer,
+        { correlationId: 1 },
+        { errorCode: 0, mechanisms: [] },
+        0,
+      ),
     );
     for (const tokens of [["\0alice\0secret", "challenge"], ["c=biws", ""], ["", "v=x"]]) {
       const [sent, received] = tokens.map(toFrame);
@@ -450,9 +452,12 @@ describe("a slow side slows the other, and loses nothing:", () => {
       abortedTransactions: null,
       records,
     }];
-    return encodeResponseFrame(FetchServer, { correlationId }, {
-      responses: [{ topic: "t", partitions }],
-    }, 11);
+    return encodeResponseFrame(
+      FetchServer,
+      { correlationId },
+      { responses: [{ topic: "t", partitions }] },
+      11,
+    );
   }
 
   /** All parties share this event loop, so its turns measure a stall even on a loaded machine. */

@@ -82,10 +82,10 @@ describe("emitApis()", () => {
     const api = { name: "PingRequest", apiKey: 9, validVersions: "0-2", flexibleVersions: "2+" };
     const request = { ...api, type: "request", headerVersions: { "0-1": "1", "2+": "2" } };
     const response = { ...api, type: "response", name: "PingResponse" };
-    const text = emitApis([
-      message({ ...request, fields: [] }),
-      message({ ...response, fields: [] }),
-    ], []);
+    const text = emitApis(
+      [message({ ...request, fields: [] }), message({ ...response, fields: [] })],
+      [],
+    );
     expect(text).toContain("requestHeaders: [[0, 1], [2, 2]],");
     expect(text).not.toContain("responseHeaders");
   });

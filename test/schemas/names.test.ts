@@ -4,8 +4,10 @@ import { parseAll, schemaError } from "./schema_texts.ts";
 
 describe("checkNames()", () => {
   const struct = (name: string) => `{ "name": "${name}", "versions": "0" }`;
-  const data = (name: string, ...structs: string[]) =>
-    `{ "name": "${name}", "type": "data", "validVersions": "0", "flexibleVersions": "none",
+  const data = (
+    name: string,
+    ...structs: string[]
+  ) => `{ "name": "${name}", "type": "data", "validVersions": "0", "flexibleVersions": "none",
        "commonStructs": [ ${structs.map(struct).join()} ] }`;
   const request = (name: string, ...structs: string[]) =>
     data(name, ...structs).replace('"data"', '"request", "apiKey": 1');

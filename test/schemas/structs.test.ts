@@ -16,10 +16,9 @@ const inline = (name: string, type: string, fields = "", versions = "0+") =>
 
 describe("collectStructs()", () => {
   it("takes an inline struct's versions from its field, and a common struct's from its declaration", () => {
-    const { structs } = parse(withCommon([struct("B", "", "1+")], [
-      inline("F", "A", "", "2-7"),
-      field("G", "B", "", "2"),
-    ]));
+    const { structs } = parse(
+      withCommon([struct("B", "", "1+")], [inline("F", "A", "", "2-7"), field("G", "B", "", "2")]),
+    );
     expect(structs.get("A")!.versions).toEqual({ lowest: 2, highest: 7 });
     expect(structs.get("B")!.versions).toEqual({ lowest: 1, highest: 32767 });
   });
@@ -123,13 +122,18 @@ describe("collectStructs()", () => {
     expect(parseError(dataText(nested))).toBe(
       `line 3: Invalid field "G": versions must overlap the parent's (2-3), found 0-1`,
     );
-    expect(parseError(withCommon([struct("A", field("X", "B", "", "0")), struct("B")], [
-      field("F", "A"),
-    ]))).toBe("valid");
     expect(
-      parseError(withCommon([struct("A", field("X", "B", "", "0"), "1+"), struct("B")], [
-        field("F", "A", "", "1+"),
-      ])),
+      parseError(
+        withCommon([struct("A", field("X", "B", "", "0")), struct("B")], [field("F", "A")]),
+      ),
+    ).toBe("valid");
+    expect(
+      parseError(
+        withCommon(
+          [struct("A", field("X", "B", "", "0"), "1+"), struct("B")],
+          [field("F", "A", "", "1+")],
+        ),
+      ),
     ).toBe(
       `line 2: Invalid field "X": versions must overlap the parent's (1-3), found 0`,
     );

@@ -473,11 +473,15 @@ export class Socket {
     if (mode === "silent") return;
     const respond = (action: () => void) =>
       this.#responses ? this.#responses.push(action) : action();
-    const peer = serve(session, {
-      send: (bytes) => respond(() => this.#sendOrHold(bytes)),
-      close: () => respond(() => this.close()),
-      fail: () => respond(() => this.close("ECONNRESET")),
-    }, { clock: network.clock });
+    const peer = serve(
+      session,
+      {
+        send: (bytes) => respond(() => this.#sendOrHold(bytes)),
+        close: () => respond(() => this.close()),
+        fail: () => respond(() => this.close("ECONNRESET")),
+      },
+      { clock: network.clock },
+    );
     this.#server = { broker: broker!, peer };
   }
 

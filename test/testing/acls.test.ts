@@ -254,9 +254,10 @@ describe("The fake cluster's authorizer", () => {
         topics: [{ name: "orders" }],
         defaultConfigs: { ...AUTHORIZER, "super.users": superUsers },
       }).accept();
-    expect([listTopics(create("")), listTopics(create("User:ANONYMOUS"))]).toEqual([[], [
-      "orders",
-    ]]);
+    expect([listTopics(create("")), listTopics(create("User:ANONYMOUS"))]).toEqual([
+      [],
+      ["orders"],
+    ]);
   });
 
   it("enforces ACLs on a broker that lacks the config", () => {

@@ -54,9 +54,10 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
     const { topics } = forPartition(1);
     const topicResults = [{ resultsByPartition: [{ partitionIndex: 1, partitionErrorCode: 0 }] }];
     if (version >= 4) {
-      return [{ transactions: [{ ...producer, topics }] }, {
-        resultsByTransaction: [{ topicResults }],
-      }];
+      return [
+        { transactions: [{ ...producer, topics }] },
+        { resultsByTransaction: [{ topicResults }] },
+      ];
     }
     const request = {
       v3AndBelowTransactionalId: producer.transactionalId,
@@ -117,18 +118,22 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
       { name: "orders", topicId: version < 6 ? ZERO_UUID : TOPIC_ID, ...ok, errorMessage: null },
       { name: "absent", topicId: ZERO_UUID, errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION },
     ];
-    return [{ timeoutMs: 1, ...version < 6 ? { topicNames: ["orders", "absent"] } : { topics } }, {
-      responses,
-    }];
+    return [
+      { timeoutMs: 1, ...version < 6 ? { topicNames: ["orders", "absent"] } : { topics } },
+      { responses },
+    ];
   },
   DescribeAcls: () => [ANY_ACL, noAuthorizer],
-  DescribeCluster: () => [{ includeClusterAuthorizedOperations: true }, {
-    ...ok,
-    clusterId: CLUSTER_ID,
-    controllerId: 1,
-    brokers: [{ brokerId: 1, ...node, rack: "r1" }],
-    clusterAuthorizedOperations: 8096,
-  }],
+  DescribeCluster: () => [
+    { includeClusterAuthorizedOperations: true },
+    {
+      ...ok,
+      clusterId: CLUSTER_ID,
+      controllerId: 1,
+      brokers: [{ brokerId: 1, ...node, rack: "r1" }],
+      clusterAuthorizedOperations: 8096,
+    },
+  ],
   DescribeConfigs(version) {
     const config = { name: "retention.ms", value: "7" };
     const synonyms = [{ ...config, source: 1 }];
@@ -142,8 +147,10 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
     { topics: [{ topic: "orders", partitions: [0] }] },
     { results: [forPartition({ partitionSize: BigInt(batch.length) })] },
   ],
-  DescribeProducers:
-    () => [{ topics: [{ name: "orders", partitionIndexes: [0] }] }, forPartition(ok)],
+  DescribeProducers: () => [
+    { topics: [{ name: "orders", partitionIndexes: [0] }] },
+    forPartition(ok),
+  ],
   DescribeShareGroupOffsets: (version) => [
     { groups: [{ groupId: "s", topics: null }] },
     { groups: [{ topics: [{ partitions: [{ startOffset: 0n, lag: version < 1 ? -1n : 2n }] }] }] },
@@ -212,12 +219,20 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
   Metadata(version) {
     const replicas = { leaderId: 1, replicaNodes: [1], isrNodes: [1], offlineReplicas: [] };
     const partitions = [0, 1].map((partitionIndex) => ({ ...ok, partitionIndex, ...replicas }));
-    return [{ topics: [{ name: "orders" }] }, {
-      brokers: [{ nodeId: 1, ...node, rack: version < 1 ? null : "r1" }],
-      clusterId: version < 2 ? null : CLUSTER_ID,
-      controllerId: version < 1 ? -1 : 1,
-      topics: [{ ...ok, name: "orders", topicId: version < 10 ? ZERO_UUID : TOPIC_ID, partitions }],
-    }];
+    return [
+      { topics: [{ name: "orders" }] },
+      {
+        brokers: [{ nodeId: 1, ...node, rack: version < 1 ? null : "r1" }],
+        clusterId: version < 2 ? null : CLUSTER_ID,
+        controllerId: version < 1 ? -1 : 1,
+        topics: [{
+          ...ok,
+          name: "orders",
+          topicId: version < 10 ? ZERO_UUID : TOPIC_ID,
+          partitions,
+        }],
+      },
+    ];
   },
   OffsetForLeaderEpoch: () => [
     { topics: [{ topic: "orders", partitions: [{ partition: 0, leaderEpoch: 0 }] }] },
@@ -236,8 +251,10 @@ const EXCHANGES: Record<string, (version: number) => [request: object, response:
       { responses: [{ ...topic, partitionResponses: [{ ...ok, ...offsets }] }] },
     ];
   },
-  SaslAuthenticate:
-    () => [{ authBytes: new Uint8Array(0) }, { errorCode: ErrorCode.ILLEGAL_SASL_STATE }],
+  SaslAuthenticate: () => [
+    { authBytes: new Uint8Array(0) },
+    { errorCode: ErrorCode.ILLEGAL_SASL_STATE },
+  ],
   SaslHandshake: () => [{ mechanism: "PLAIN" }, { errorCode: ErrorCode.ILLEGAL_SASL_STATE }],
   ShareAcknowledge: () => [
     { ...shareMember, shareSessionEpoch: 1 },

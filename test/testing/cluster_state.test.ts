@@ -170,18 +170,17 @@ describe("FakeBroker CreateTopics and DeleteTopics", () => {
         expect.objectContaining({ name: "retention.ms", value: "5", configSource: 1 }),
       ]),
     });
-    expect(cluster.topic("new")!.partitions.map(({ replicas }) => replicas)).toEqual([[1, 2, 3], [
-      2,
-      3,
-      1,
-    ]]);
+    expect(cluster.topic("new")!.partitions.map(({ replicas }) => replicas)).toEqual([
+      [1, 2, 3],
+      [2, 3, 1],
+    ]);
   });
   it("sorts manual assignments by partition index", () => {
     const [cluster, [broker]] = createThreeBrokers();
-    const assignments = [{ partitionIndex: 1, brokerIds: [2, 1] }, {
-      partitionIndex: 0,
-      brokerIds: [3, 2],
-    }];
+    const assignments = [
+      { partitionIndex: 1, brokerIds: [2, 1] },
+      { partitionIndex: 0, brokerIds: [3, 2] },
+    ];
     create(broker!, { assignments });
     expect(cluster.topic("new")!.partitions.map(({ leaderId }) => leaderId)).toEqual([3, 2]);
   });

@@ -68,12 +68,10 @@ describe("A fake cluster that receives extreme values", () => {
         const cluster = new FakeCluster({ brokers: 1, controllers: version % 2, topics });
         const logs = cluster.topics.map(({ partitions }) => partitions[0]!.log);
         for (const log of logs) log.append(BATCH);
-        cluster.transactions.initProducer({ ...PRODUCER, transactionalId: "a" }, {
-          timeoutMs: 1000,
-          abortIntervalMs: 1,
-          expirationMs: Infinity,
-          version: 2,
-        });
+        cluster.transactions.initProducer(
+          { ...PRODUCER, transactionalId: "a" },
+          { timeoutMs: 1000, abortIntervalMs: 1, expirationMs: Infinity, version: 2 },
+        );
         const name = `${api.name}Request v${version}`;
         const { plan, codec } = allMessageVersions().find((model) => model.name === name)!;
         const client = { ...api, encodeRequest: codec.encode, decodeResponse: () => null };

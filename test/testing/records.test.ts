@@ -175,10 +175,12 @@ describe("FakeBroker Fetch", () => {
   it("returns OFFSET_OUT_OF_RANGE without watermarks for an offset outside the log", () => {
     const broker = createFilledBroker();
     broker.cluster.topic("orders")!.partitions[1]!.log.deleteBefore(3n);
-    const requested = [{ offset: 7n }, { offset: -1n }, { offset: 2n, partition: 1 }, {
-      offset: 3n,
-      partition: 1,
-    }];
+    const requested = [
+      { offset: 7n },
+      { offset: -1n },
+      { offset: 2n, partition: 1 },
+      { offset: 3n, partition: 1 },
+    ];
     expect(
       fetchPartitions(broker, requested).map(({ errorCode, highWatermark, logStartOffset }) => [
         errorCode,
@@ -369,9 +371,8 @@ describe("PartitionLog", () => {
           );
           const maxBytes = random.below(200);
           expect(toHex(log.read(offset))).toBe(expected);
-          const fits = (appended.find(({ last }) =>
-            last >= offset
-          )?.hex.length ?? 0) <= 2 * maxBytes;
+          const fits =
+            (appended.find(({ last }) => last >= offset)?.hex.length ?? 0) <= 2 * maxBytes;
           expect(toHex(log.read(offset, { maxBytes })))
             .toBe(fits ? expected.slice(0, 2 * maxBytes) : "");
         }

@@ -35,10 +35,10 @@ const closed = [{ type: "close", afterMs: 0 }];
 
 /** Checks that a delayed response is followed by a close, and returns the response as hex. */
 function getDelayedResponse(actions: ReturnType<FakeSession["receive"]>): string {
-  expect(actions.map(({ type, afterMs }) => [type, afterMs])).toEqual([["send", FAILURE_DELAY_MS], [
-    "close",
-    0,
-  ]]);
+  expect(actions.map(({ type, afterMs }) => [type, afterMs])).toEqual([
+    ["send", FAILURE_DELAY_MS],
+    ["close", 0],
+  ]);
   const [action] = actions;
   return action?.type === "send" ? toHex(action.bytes) : "";
 }

@@ -224,19 +224,22 @@ async function decodeMatch(
   const range = { stream: 0, length: frame.length - added, missing: 0, file: [] };
   const origin = { connection: 0, t: undefined, range, packets: [], retransmitted: false };
   const event: Mutable<FrameDraft> = new FrameDecoder(registry, { ...options, keepRaw: "always" })
-    .decodeFrame({ bytes: frame, ...origin }, {
-      direction: codec?.type === "response" ? "response" : "request",
-      header,
-      api: findKnownApi(header.apiKey, registry),
-      codec,
-      version,
-      bodyStart: bodyStart ?? frame.length,
-      flags: source === "guess" ? ["inferred"] : [],
-      latencyMs: undefined,
-      fault: bodyStart === undefined ? "invalid-header" : undefined,
-      isPairingCertain: true,
-      isDoubtful: caution?.isDoubtful,
-    }).event;
+    .decodeFrame(
+      { bytes: frame, ...origin },
+      {
+        direction: codec?.type === "response" ? "response" : "request",
+        header,
+        api: findKnownApi(header.apiKey, registry),
+        codec,
+        version,
+        bodyStart: bodyStart ?? frame.length,
+        flags: source === "guess" ? ["inferred"] : [],
+        latencyMs: undefined,
+        fault: bodyStart === undefined ? "invalid-header" : undefined,
+        isPairingCertain: true,
+        isDoubtful: caution?.isDoubtful,
+      },
+    ).event;
   const showsSecret = (start: number, end: number) =>
     caution?.secrets.some(([from, to]) =>
       event.rawBytes!.subarray(Math.max(start, from + added), Math.min(end, to + added))

@@ -248,10 +248,16 @@ export const SHARED_OPTIONS: OptionTable<SharedSettings> = /* @__PURE__ */ (() =
   ),
   receiveMaxFrameBytes: property("receive.max.frame.bytes", anInteger(4), 104_857_600),
   addressFamily: property("address.family", oneOf("any", "first", 4, 6), "any"),
-  maxApiVersions: property("max.api.versions", {
-    ...anObject(Object.fromEntries(Object.keys(ApiKey).map((api) => [api, anInteger(0, 32_767)]))),
-    convert: copyOptions,
-  }, {}),
+  maxApiVersions: property(
+    "max.api.versions",
+    {
+      ...anObject(
+        Object.fromEntries(Object.keys(ApiKey).map((api) => [api, anInteger(0, 32_767)])),
+      ),
+      convert: copyOptions,
+    },
+    {},
+  ),
 }))();
 
 export const NODE_OPTIONS: OptionTable<Defined<NodeOptions>> = /* @__PURE__ */ (() => ({

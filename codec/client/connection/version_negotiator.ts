@@ -107,7 +107,8 @@ export class VersionNegotiator {
     const isUnsupported = readErrorCode(body) === ErrorCode.UNSUPPORTED_VERSION;
     if (isUnsupported && request.apiVersion > 0 && !this.rejection) {
       const limit = Math.max(Math.min(readMaxVersion(body), request.apiVersion), 0);
-      this.rejection = `ApiVersions version ${request.apiVersion}, so the client tried version ${limit}`;
+      this.rejection =
+        `ApiVersions version ${request.apiVersion}, so the client tried version ${limit}`;
       this.limits.set(formatAddress(this.addresses.advertised), limit);
       this.send(limit, request.timeoutMs);
       return "pending";

@@ -105,10 +105,10 @@ export class Context<Settings extends ContextSettings> {
         problem: "the signal was aborted",
         cause: signal.reason,
       } as const;
-      const explained = context.explain({ ...failure, action: "connect" }, {
-        route: "any",
-        sinceMs: -Infinity,
-      });
+      const explained = context.explain(
+        { ...failure, action: "connect" },
+        { route: "any", sinceMs: -Infinity },
+      );
       throw explained.lastFailure ? explained : createFailureError("connect", failure);
     }
     if (!context.tasks.isClosed) {

@@ -82,30 +82,36 @@ export function pushDuplex(attach: (events: PushEvents) => PushSocket): Duplex {
     isReading = false;
   };
   const size = (chunk: Uint8Array) => chunk.length;
-  const readable = new ReadableStream<Uint8Array>({
-    start(controller) {
-      source = controller;
+  const readable = new ReadableStream<Uint8Array>(
+    {
+      start(controller) {
+        source = controller;
+      },
+      pull() {
+        // `pull` is called only when a read is waiting and the stream's queue is empty. So we can
+        // start to bypass the queue now, and no chunk overtakes an earlier one.
+        onChunk = directReads.get(readable);
+        socket.resume?.();
+        onDrained?.();
+      },
+      // After the reader has cancelled the stream, keep reading from the socket and discard the
+      // bytes. Closing a socket that has unread bytes resets the connection, which can lose our
+      // pending writes.
+      cancel: () => stopReading(() => socket.resume?.()),
     },
-    pull() {
-      // `pull` is called only when a read is waiting and the stream's queue is empty. So we can
-      // start to bypass the queue now, and no chunk overtakes an earlier one.
-      onChunk = directReads.get(readable);
-      socket.resume?.();
-      onDrained?.();
+    { highWaterMark: 0, size },
+  );
+  const writable = new WritableStream<Uint8Array>(
+    {
+      start(controller) {
+        sink = controller;
+      },
+      write: (bytes) => toPromise((done) => socket.write(bytes, done)),
+      close: () => toPromise((done) => socket.end(done)),
+      abort: () => void socket.destroy(),
     },
-    // After the reader has cancelled the stream, keep reading from the socket and discard the
-    // bytes. Closing a socket that has unread bytes resets the connection, which can lose our
-    // pending writes.
-    cancel: () => stopReading(() => socket.resume?.()),
-  }, { highWaterMark: 0, size });
-  const writable = new WritableStream<Uint8Array>({
-    start(controller) {
-      sink = controller;
-    },
-    write: (bytes) => toPromise((done) => socket.write(bytes, done)),
-    close: () => toPromise((done) => socket.end(done)),
-    abort: () => void socket.destroy(),
-  }, { highWaterMark: BUFFER_BYTES, size });
+    { highWaterMark: BUFFER_BYTES, size },
+  );
   const socket = attach({
     receive(bytes) {
       if (!isReading) return true;

@@ -52,20 +52,23 @@ export function explainRedirect(
 ): RedirectResult {
   // Other fields are ignored, so that a broker from a Metadata response can be passed as it is.
   const { host, port, nodeId, rack, pod, clusterId, purpose } = { ...broker };
-  validateOptions({ rules, host, port, nodeId, rack, pod, clusterId, purpose }, {
-    rules: required({
-      expected: "the result of parseRedirector()",
-      test: (value) => typeof Object(value).evaluate === "function",
-      secret: true,
-    }),
-    host: required(aString),
-    port: required(anInteger(0)),
-    nodeId: nullable(anInteger(-2_147_483_648)),
-    rack: nullable(aString),
-    pod: nullable(aString),
-    clusterId: nullable(aString),
-    purpose: oneOf(...PURPOSES),
-  });
+  validateOptions(
+    { rules, host, port, nodeId, rack, pod, clusterId, purpose },
+    {
+      rules: required({
+        expected: "the result of parseRedirector()",
+        test: (value) => typeof Object(value).evaluate === "function",
+        secret: true,
+      }),
+      host: required(aString),
+      port: required(anInteger(0)),
+      nodeId: nullable(anInteger(-2_147_483_648)),
+      rack: nullable(aString),
+      pod: nullable(aString),
+      clusterId: nullable(aString),
+      purpose: oneOf(...PURPOSES),
+    },
+  );
   return rules.evaluate({
     ...describeHost(host),
     port,

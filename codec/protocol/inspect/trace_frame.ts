@@ -126,12 +126,16 @@ export function traceRequestFrame<Req extends object>(
   const anyVersion = { minVersion: -32_768, maxVersion: 32_767 };
   const headerOnly = { ...api, ...anyVersion, decodeRequest: (body: Uint8Array) => body };
   const allowTrailingBytes = options?.allowTrailingBytes ?? false;
-  const trace = traceFrame(frame, { ...options, allowTrailingBytes }, {
-    apiName: api.name,
-    direction: "Request",
-    decodeHeader: (bytes, options) => decodeRequestFrame(headerOnly, bytes, options).header,
-    decodeFrame: (bytes, options) => decodeRequestFrame(api, bytes, options),
-  });
+  const trace = traceFrame(
+    frame,
+    { ...options, allowTrailingBytes },
+    {
+      apiName: api.name,
+      direction: "Request",
+      decodeHeader: (bytes, options) => decodeRequestFrame(headerOnly, bytes, options).header,
+      decodeFrame: (bytes, options) => decodeRequestFrame(api, bytes, options),
+    },
+  );
   const isVersion = ({ part, path }: Span) => part === "header" && path[0] === "requestApiVersion";
   const version = trace.header?.requestApiVersion ?? trace.spans.find(isVersion)?.value ?? null;
   return { ...trace, version: version as number | null };

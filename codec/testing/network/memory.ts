@@ -21,12 +21,15 @@ export function memoryDial(
 ): Dial {
   validateOptions(options, SERVE_CHECKS);
   const candidates = (Array.isArray(brokers) ? brokers : [brokers]) as readonly FakeBroker[];
-  validateOptions({ brokers: candidates }, {
-    brokers: anArrayOf({
-      expected: "a FakeBroker (for a FakeCluster, pass its `brokers`)",
-      test: (value) => typeof Object(value).accept === "function",
-    }),
-  });
+  validateOptions(
+    { brokers: candidates },
+    {
+      brokers: anArrayOf({
+        expected: "a FakeBroker (for a FakeCluster, pass its `brokers`)",
+        test: (value) => typeof Object(value).accept === "function",
+      }),
+    },
+  );
   return async ({ host, port, tls }, signal) => {
     signal.throwIfAborted();
     if (tls) {

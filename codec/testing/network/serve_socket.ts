@@ -41,15 +41,19 @@ export function serveSocket(
   onError: (error: unknown) => void,
   observe: TrafficObserver | undefined,
 ): void {
-  const connection = serve(session, {
-    send(bytes) {
-      observe?.("response", bytes);
-      socket.write(bytes);
+  const connection = serve(
+    session,
+    {
+      send(bytes) {
+        observe?.("response", bytes);
+        socket.write(bytes);
+      },
+      close: () => socket.end(() => socket.destroy()),
+      fail: () => socket.resetAndDestroy(),
+      ready: read,
     },
-    close: () => socket.end(() => socket.destroy()),
-    fail: () => socket.resetAndDestroy(),
-    ready: read,
-  }, { onError });
+    { onError },
+  );
 
   // Reads one request at a time, and only once the previous response is on its way. A single chunk
   // can hold a thousand Fetch requests, whose responses would not fit in memory together.

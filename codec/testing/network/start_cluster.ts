@@ -140,13 +140,16 @@ export async function startObservedCluster(
     return listening;
   };
   try {
-    cluster = new TcpCluster({
-      ...rest,
-      // Nodes register with their addresses, so the ports must be known first.
-      brokers: await listen(options.brokers, port),
-      controllers: await listen(options.controllers),
-      defaultConfigs: { "auto.create.topics.enable": "true", ...options.defaultConfigs },
-    }, { listeners, host, advertisedHost, onError });
+    cluster = new TcpCluster(
+      {
+        ...rest,
+        // Nodes register with their addresses, so the ports must be known first.
+        brokers: await listen(options.brokers, port),
+        controllers: await listen(options.controllers),
+        defaultConfigs: { "auto.create.topics.enable": "true", ...options.defaultConfigs },
+      },
+      { listeners, host, advertisedHost, onError },
+    );
     return makeDisposable(cluster);
   } catch (error) {
     await listeners.close();

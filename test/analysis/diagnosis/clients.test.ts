@@ -225,10 +225,13 @@ const sendMetadata = (link: Link, time: number) => link.ping(time, Infinity);
 const sendVersions = (link: Link, time: number) => link.call(time, "ApiVersions", 0, {});
 
 function offerSasl(link: Link, time: number, version = 1): Link {
-  return link.call(time, "SaslHandshake", version, { mechanism: "PLAIN" }, {
-    errorCode: 0,
-    mechanisms: [],
-  });
+  return link.call(
+    time,
+    "SaslHandshake",
+    version,
+    { mechanism: "PLAIN" },
+    { errorCode: 0, mechanisms: [] },
+  );
 }
 
 function skipLogin(wait: number, by: "client" | "server" = "server"): Stage {
@@ -314,10 +317,13 @@ describeCases("a listener that closes connections", {
       [
         (s: Scenario) => {
           const apiKeys = [{ apiKey: 3, minVersion: 1, maxVersion: 4 }];
-          s.connect(0, BROKER, { handshake: false }).call(0, "ApiVersions", 0, {}, {
-            errorCode: 0,
-            apiKeys,
-          })
+          s.connect(0, BROKER, { handshake: false }).call(
+            0,
+            "ApiVersions",
+            0,
+            {},
+            { errorCode: 0, apiKeys },
+          )
             .call(1, "Metadata", version, { topics: [] }).close(1.1, "server");
         },
         `error ${MISMATCH}…It sent Metadata v${version}, and the broker supports v1 to v4.`,
@@ -370,10 +376,13 @@ describeCases("a listener that closes connections", {
     `error ${MISMATCH}…Fetch v2, which Kafka 4 removed`,
   ],
   "does not lack the versions that an error response leaves out": [(s) => {
-    s.connect(0, BROKER, { handshake: false }).call(0, "ApiVersions", 0, {}, {
-      errorCode: ErrorCode.UNSUPPORTED_VERSION,
-      apiKeys: [],
-    })
+    s.connect(0, BROKER, { handshake: false }).call(
+      0,
+      "ApiVersions",
+      0,
+      {},
+      { errorCode: ErrorCode.UNSUPPORTED_VERSION, apiKeys: [] },
+    )
       .ping(0.5).ping(1, Infinity).close(1.1, "server");
   }],
   "is not at a limit if it closes three TLS handshakes": [
@@ -476,11 +485,13 @@ describeCases("a failed login", {
   ],
   "is reported without a message or a mechanism": [(s) => {
     const authBytes = new Uint8Array();
-    s.resume().ping(0.5).call(1, "SaslAuthenticate", 1, { authBytes }, {
-      errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED,
-      errorMessage: null,
-      authBytes,
-    });
+    s.resume().ping(0.5).call(
+      1,
+      "SaslAuthenticate",
+      1,
+      { authBytes },
+      { errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage: null, authBytes },
+    );
   }, `${LOGIN} "app" failed to authenticate with SASL |…SASL_AUTHENTICATION_FAILED. |`],
   "is one finding for a host, even if the capture starts during a login": [
     (s) => {
@@ -488,26 +499,35 @@ describeCases("a failed login", {
       const errorCode = ErrorCode.SASL_AUTHENTICATION_FAILED;
       const links = ["a", "b"].map((client) =>
         s.connect(1, BROKER, { client })
-          .call(2, "SaslHandshake", 1, { mechanism: "SCRAM-SHA-256" }, {
-            errorCode: 0,
-            mechanisms: [],
-          })
+          .call(
+            2,
+            "SaslHandshake",
+            1,
+            { mechanism: "SCRAM-SHA-256" },
+            { errorCode: 0, mechanisms: [] },
+          )
       );
       for (const link of [s.resume(BROKER, "a"), ...links]) {
-        link.call(3, "SaslAuthenticate", 1, { authBytes }, {
-          errorCode,
-          errorMessage: null,
-          authBytes,
-        });
+        link.call(
+          3,
+          "SaslAuthenticate",
+          1,
+          { authBytes },
+          { errorCode, errorMessage: null, authBytes },
+        );
       }
     },
     'error authentication-failure: Clients "a" and "b" failed to authenticate with SASL SCRAM-SHA-256 | It failed 3 times',
   ],
   "shows 255 characters of a name": [
     (s) =>
-      s.connect(0, BROKER, { client: "a".repeat(256) }).call(1, "SaslHandshake", 1, {
-        mechanism: "PLAIN",
-      }, { errorCode: ErrorCode.UNSUPPORTED_SASL_MECHANISM, mechanisms: [] }),
+      s.connect(0, BROKER, { client: "a".repeat(256) }).call(
+        1,
+        "SaslHandshake",
+        1,
+        { mechanism: "PLAIN" },
+        { errorCode: ErrorCode.UNSUPPORTED_SASL_MECHANISM, mechanisms: [] },
+      ),
     `${LOGIN} "${"a".repeat(255)}"… failed…UNSUPPORTED_SASL_MECHANISM. |`,
   ],
   "is a close after a raw token and a request": [

@@ -48,10 +48,13 @@ function abandonPoll(...waits: number[]): Step {
 function logIn(link: Link, time: number, sessionLifetimeMs: bigint): Link {
   const authBytes = new Uint8Array();
   const response = { errorCode: 0, errorMessage: null, authBytes, sessionLifetimeMs };
-  return link.call(time, "SaslHandshake", 1, { mechanism: "PLAIN" }, {
-    errorCode: 0,
-    mechanisms: [],
-  })
+  return link.call(
+    time,
+    "SaslHandshake",
+    1,
+    { mechanism: "PLAIN" },
+    { errorCode: 0, mechanisms: [] },
+  )
     .call(time + 0.01, "SaslAuthenticate", 1, { authBytes }, response);
 }
 
@@ -224,10 +227,13 @@ describeCases("dropped-connections", {
   }, "warning dropped-connections…while requests are in flight"],
   "leaves a close after two ApiVersions requests to protocol-mismatch": [(s) => {
     for (const time of [1, 2, 3]) {
-      const link = s.connect(time, BROKER).call(time + 0.1, "ApiVersions", 0, {}, {
-        errorCode: 0,
-        apiKeys: [],
-      });
+      const link = s.connect(time, BROKER).call(
+        time + 0.1,
+        "ApiVersions",
+        0,
+        {},
+        { errorCode: 0, apiKeys: [] },
+      );
       lose("server", 0.5, 0.1)(link, time);
     }
   }, "error protocol-mismatch: Protocol mismatch at broker 10.0.0.1:9092: a request version"],
@@ -354,9 +360,13 @@ describeCases("inefficient-client", {
   "accepts fewer empty fetches": [flood(150, 5.1, poll)],
   "accepts a larger share with records": [all(flood(312, 5.1, poll), flood(105, 5, receive))],
   "accepts a follower's empty fetches": [flood(156, 5.1, (link, time) => {
-    link.call(time, "Fetch", 11, { replicaId: 2, maxWaitMs: 0, minBytes: 1, topics: [] }, {
-      responses: [],
-    });
+    link.call(
+      time,
+      "Fetch",
+      11,
+      { replicaId: 2, maxWaitMs: 0, minBytes: 1, topics: [] },
+      { responses: [] },
+    );
   })],
   "reports three commits for each fetch": [
     all(flood(102, 19, commit), flood(34, 1, receive)),

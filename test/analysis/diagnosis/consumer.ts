@@ -117,9 +117,13 @@ export class Consumer {
   fetchOffset(time: number, offset: number, { partition = 0, errorCode = 0 } = {}): this {
     const { groupId } = this.#member;
     const entry = { partitionIndex: partition, committedOffset: BigInt(offset), metadata: "" };
-    this.link.call(time, "OffsetFetch", 8, { groups: [{ groupId, topics: null }] }, {
-      groups: [{ groupId, topics: inTopic({ ...entry, errorCode }) }],
-    });
+    this.link.call(
+      time,
+      "OffsetFetch",
+      8,
+      { groups: [{ groupId, topics: null }] },
+      { groups: [{ groupId, topics: inTopic({ ...entry, errorCode }) }] },
+    );
     return this;
   }
 

@@ -158,11 +158,13 @@ export function generateTraffic(createValue: CreateValue): Packet[] {
 
     const partitionData = [{ index: 0, records: encodePlainBatch({ records: list }) }];
     const partitionResponses = [{ index: 0, errorCode: 0, baseOffset }];
-    writer.call(time + 0.3, "Produce", 7, {
-      acks: -1,
-      timeoutMs: 30_000,
-      topicData: [{ name: "orders", partitionData }],
-    }, { responses: [{ name: "orders", partitionResponses }] }).send(time + 0.31, "client");
+    writer.call(
+      time + 0.3,
+      "Produce",
+      7,
+      { acks: -1, timeoutMs: 30_000, topicData: [{ name: "orders", partitionData }] },
+      { responses: [{ name: "orders", partitionResponses }] },
+    ).send(time + 0.31, "client");
 
     const wanted = { partition: 0, fetchOffset: baseOffset, partitionMaxBytes: 1_048_576 };
     const ends = { logStartOffset: 0n, lastStableOffset: end, highWatermark: end };

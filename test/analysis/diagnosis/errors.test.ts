@@ -136,10 +136,13 @@ function alterConfig(resourceType: number): Stage {
     resourceName: "1",
   };
   return (s) =>
-    s.bootstrap().call(1, "AlterConfigs", 1, { resources: [], validateOnly: false }, {
-      throttleTimeMs: 0,
-      responses: [result],
-    });
+    s.bootstrap().call(
+      1,
+      "AlterConfigs",
+      1,
+      { resources: [], validateOnly: false },
+      { throttleTimeMs: 0, responses: [result] },
+    );
 }
 
 const ERROR = "error error-responses";
@@ -179,10 +182,13 @@ describeCases("a fatal error code", {
   ],
   "is accepted while versions are negotiated": [
     (s) =>
-      s.bootstrap().call(1, "ApiVersions", 0, {}, {
-        errorCode: ErrorCode.UNSUPPORTED_VERSION,
-        apiKeys: [],
-      }),
+      s.bootstrap().call(
+        1,
+        "ApiVersions",
+        0,
+        {},
+        { errorCode: ErrorCode.UNSUPPORTED_VERSION, apiKeys: [] },
+      ),
   ],
   "is an error if another request has an unsupported version": [
     fail(ErrorCode.UNSUPPORTED_VERSION, [1]),
@@ -190,16 +196,23 @@ describeCases("a fatal error code", {
   ],
   "is accepted from a member that leaves": [
     (s) =>
-      s.bootstrap().call(1, "LeaveGroup", 1, { groupId: "g", memberId: "m" }, {
-        errorCode: ErrorCode.FENCED_INSTANCE_ID,
-      }),
+      s.bootstrap().call(
+        1,
+        "LeaveGroup",
+        1,
+        { groupId: "g", memberId: "m" },
+        { errorCode: ErrorCode.FENCED_INSTANCE_ID },
+      ),
   ],
   "is an error for ApiVersions if it is not about the version": [
     (s) =>
-      s.bootstrap().call(1, "ApiVersions", 0, {}, {
-        errorCode: ErrorCode.INVALID_REQUEST,
-        apiKeys: [],
-      }),
+      s.bootstrap().call(
+        1,
+        "ApiVersions",
+        0,
+        {},
+        { errorCode: ErrorCode.INVALID_REQUEST, apiKeys: [] },
+      ),
     `${ERROR}: Client "app" received INVALID_REQUEST once |`,
   ],
   "names no setting that the capture lacks": [
@@ -266,13 +279,19 @@ describeCases("a fatal error code", {
   "quotes a rejected setting of a topic": [alterConfig(2), `${ERROR}…message was hunter2`],
   "quotes the message of another request without a topic": [
     (s) =>
-      s.bootstrap().call(1, "FindCoordinator", 1, { key: "t", keyType: 1 }, {
-        errorCode: ErrorCode.INVALID_REQUEST,
-        errorMessage: "why",
-        nodeId: -1,
-        host: "",
-        port: -1,
-      }),
+      s.bootstrap().call(
+        1,
+        "FindCoordinator",
+        1,
+        { key: "t", keyType: 1 },
+        {
+          errorCode: ErrorCode.INVALID_REQUEST,
+          errorMessage: "why",
+          nodeId: -1,
+          host: "",
+          port: -1,
+        },
+      ),
     `${ERROR}…message was why`,
   ],
   "suggests no other topic if the name is invalid": [
@@ -411,9 +430,13 @@ describeCases("a retriable error code", {
         records: encodePlainBatch({ records: [{ timestamp: 0n, value: null }] }),
       }],
     }];
-    fail(NOT_LEADER, [1, 2, 5])(s).call(6, "Produce", 8, { acks: 1, timeoutMs: 0, topicData }, {
-      responses: [],
-    });
+    fail(NOT_LEADER, [1, 2, 5])(s).call(
+      6,
+      "Produce",
+      8,
+      { acks: 1, timeoutMs: 0, topicData },
+      { responses: [] },
+    );
   }, ERROR],
   "does not end with a response that cannot be trusted": [
     (s) => fail(NOT_LEADER, [1, 2, 5])(s).produce(6).pad("server"),
@@ -488,11 +511,10 @@ describeCases("a topic that does not exist", {
     `${ERROR}…2 times for topic "order" |`,
   ],
   "ends for one topic while another is still missing": [(s) => {
-    const topics = [{ name: "order", errorCode: 0, partitions: [] }, {
-      name: "logs",
-      errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-      partitions: [],
-    }];
+    const topics = [
+      { name: "order", errorCode: 0, partitions: [] },
+      { name: "logs", errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, partitions: [] },
+    ];
     miss([1, 2], 5)(s).call(4, "Metadata", 4, { topics }, { brokers: [], topics });
   }],
   "is an error even if the response does not name it": [
@@ -521,18 +543,22 @@ describeCases("message-too-large", {
       index,
       records: encodePlainBatch({ records: [{ timestamp: 0n, value: new Uint8Array(size) }] }),
     });
-    const topicData = [{ name: "logs", partitionData: [batch(1, 30)] }, {
-      name: "orders",
-      partitionData: [batch(0, 20), batch(1, 10)],
-    }];
+    const topicData = [
+      { name: "logs", partitionData: [batch(1, 30)] },
+      { name: "orders", partitionData: [batch(0, 20), batch(1, 10)] },
+    ];
     const partitionResponses = [{
       index: 1,
       errorCode: ErrorCode.MESSAGE_TOO_LARGE,
       baseOffset: -1n,
     }];
-    s.bootstrap().call(1, "Produce", 8, { acks: 1, timeoutMs: 0, topicData }, {
-      responses: [{ name: "orders", partitionResponses }],
-    });
+    s.bootstrap().call(
+      1,
+      "Produce",
+      8,
+      { acks: 1, timeoutMs: 0, topicData },
+      { responses: [{ name: "orders", partitionResponses }] },
+    );
   }, "error message-too-large…of 78 bytes"],
   "reports a batch whose request was not kept": [
     (s) => overflow(s.bootstrap(), 1, { errorCode: ErrorCode.MESSAGE_TOO_LARGE }),
@@ -553,20 +579,21 @@ describeCases("authorization-failure", {
   "counts a response once, and names only the topics that were denied": [
     (s) => {
       const errorCode = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
-      const topics = [{ name: "a", errorCode }, { name: "b", errorCode }, {
-        name: "c",
-        errorCode: 0,
-      }]
+      const topics = [
+        { name: "a", errorCode },
+        { name: "b", errorCode },
+        { name: "c", errorCode: 0 },
+      ]
         .map((topic) => ({ ...topic, partitions: [] }));
       s.bootstrap().call(1, "Metadata", 4, { topics }, { brokers: [], topics });
     },
     'error authorization-failure: Client "app" is not authorized to access topic "a" and topic "b"',
   ],
   "names only the group that was denied": [(s) => {
-    const groups = [{ groupId: "a", errorCode: ErrorCode.GROUP_AUTHORIZATION_FAILED, topics: [] }, {
-      groupId: "b",
-      topics: [],
-    }];
+    const groups = [
+      { groupId: "a", errorCode: ErrorCode.GROUP_AUTHORIZATION_FAILED, topics: [] },
+      { groupId: "b", topics: [] },
+    ];
     s.bootstrap().call(1, "OffsetFetch", 8, { groups }, { groups });
   }, `${DENIED} group "a" |`],
   "reports a group and a transactional ID that no message names": [

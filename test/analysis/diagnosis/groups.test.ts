@@ -308,11 +308,11 @@ describeCases("a member that sends a rebalance timeout of -1", {
   "keeps its earlier poll interval with KIP-848": [(s) => {
     const link = s.connect(0, BROKER);
     for (
-      const [time, memberEpoch, rebalanceTimeoutMs] of [[1, 0, 2_000], [4, -1, -1], [
-        5,
-        0,
-        -1,
-      ]] as const
+      const [time, memberEpoch, rebalanceTimeoutMs] of [
+        [1, 0, 2_000],
+        [4, -1, -1],
+        [5, 0, -1],
+      ] as const
     ) {
       const request = { groupId: "g", memberId: "m", memberEpoch, rebalanceTimeoutMs };
       const response = {

@@ -20,9 +20,13 @@ function fetchById(link: Link, time: number, topicId: string, request = {}, stab
   const partitions = [{ partition: 0, fetchOffset: 100n, partitionMaxBytes: 1_000 }];
   const result = { partitionIndex: 0, errorCode: 0, highWatermark: 900n, lastStableOffset: stable };
   const topics = [{ topicId, partitions }];
-  link.call(time, "Fetch", 13, { maxWaitMs: 500, minBytes: 1, topics, ...request }, {
-    responses: [{ topicId, partitions: [{ ...result, records: null }] }],
-  });
+  link.call(
+    time,
+    "Fetch",
+    13,
+    { maxWaitMs: 500, minBytes: 1, topics, ...request },
+    { responses: [{ topicId, partitions: [{ ...result, records: null }] }] },
+  );
 }
 
 function commitById(link: Link, time: number, topicId: string): void {
@@ -46,9 +50,13 @@ function receiveById(
   }];
   const records = from === to ? null : encodeBatch(from, to);
   const partitions = [{ partitionIndex: 0, errorCode: 0, highWatermark: BigInt(end), records }];
-  link.call(time, "Fetch", 13, { maxWaitMs: 500, minBytes: 1, topics }, {
-    responses: [{ topicId, partitions }],
-  });
+  link.call(
+    time,
+    "Fetch",
+    13,
+    { maxWaitMs: 500, minBytes: 1, topics },
+    { responses: [{ topicId, partitions }] },
+  );
 }
 
 function encodeBatch(from: number, to: number): Uint8Array {

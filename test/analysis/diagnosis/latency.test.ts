@@ -320,11 +320,10 @@ describe("throttled without timestamps", () => {
     const api = { apiKey: ApiKey.Heartbeat, apiName: "Heartbeat" };
     for (const id of [1, 3]) {
       const { time: _sent, ...sent } = request({ groupId: "g", memberId: "" }, { ...api, id });
-      const { time: _received, ...received } = response({ errorCode: 0, throttleTimeMs: 900 }, {
-        ...api,
-        id: id + 1,
-        pairedWith: id,
-      });
+      const { time: _received, ...received } = response(
+        { errorCode: 0, throttleTimeMs: 900 },
+        { ...api, id: id + 1, pairedWith: id },
+      );
       diagnosis.add(sent);
       diagnosis.add(received);
     }

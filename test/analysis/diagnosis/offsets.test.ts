@@ -93,11 +93,11 @@ describe("the lags of a summary", () => {
 
   it("name the client that commits, unless it is a tool or a producer", async () => {
     for (
-      const [memberId, txn, expected] of [["m", "", "app"], ["", "t", undefined], [
-        "",
-        "",
-        undefined,
-      ]] as const
+      const [memberId, txn, expected] of [
+        ["m", "", "app"],
+        ["", "t", undefined],
+        ["", "", undefined],
+      ] as const
     ) {
       const { lags } = await summarize((s) =>
         new Consumer(s, { memberId }).commit(1, 10, { txn }).listOffset(2, 50)
@@ -163,9 +163,13 @@ describe("the lags of a summary", () => {
     ],
     "read the offsets in an old version of OffsetFetch": [(s) => {
       const partitions = [{ partitionIndex: 0, committedOffset: 10n, metadata: "", errorCode: 0 }];
-      const link = s.connect(0, BROKER).call(1, "OffsetFetch", 5, { groupId: "g", topics: null }, {
-        topics: [{ name: "orders", partitions }],
-      });
+      const link = s.connect(0, BROKER).call(
+        1,
+        "OffsetFetch",
+        5,
+        { groupId: "g", topics: null },
+        { topics: [{ name: "orders", partitions }] },
+      );
       new Consumer(link).fetch(2, 10, 20);
     }, "g 20 10 20"],
     "do not link a producer that commits in a transaction": [

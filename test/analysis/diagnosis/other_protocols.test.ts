@@ -64,11 +64,10 @@ describe("a server that is not a broker", () => {
 
   it("is reported if the client uses TLS", async () => {
     for (
-      const [bytes, time, name] of [[HTTP_RESPONSE, 0.3, "HTTP"], [
-        SSH_GREETING,
-        0.1,
-        "another protocol",
-      ]] as const
+      const [bytes, time, name] of [
+        [HTTP_RESPONSE, 0.3, "HTTP"],
+        [SSH_GREETING, 0.1, "another protocol"],
+      ] as const
     ) {
       const scenario = new Scenario();
       connect(scenario).write(0.2, "client", CLIENT_HELLO).write(time, "server", bytes)

@@ -492,10 +492,13 @@ function findCoordinator(link: Link, keyType: number, errorCode = 0): Link {
     errorCode,
     errorMessage: null,
   }];
-  return link.call(1, "FindCoordinator", 4, { keyType, coordinatorKeys: ["g"] }, {
-    throttleTimeMs: 0,
-    coordinators,
-  });
+  return link.call(
+    1,
+    "FindCoordinator",
+    4,
+    { keyType, coordinatorKeys: ["g"] },
+    { throttleTimeMs: 0, coordinators },
+  );
 }
 
 const NAMES = { brokers: { 1: "a:9092", 2: "b:9092" }, leaders: [2] };
@@ -541,10 +544,12 @@ describeCases("the node ID of an address", {
     "warning unresponsive-broker: Broker 2 at 10.0.0.1:9092 did not respond for 4.0 s",
   ],
   ...Object.fromEntries(
-    [["127.0.0.1", "0.0.0.0"], ["127.0.0.1", "LocalHost"], ["[::1]", "::"], [
-      "[fd00::2]",
-      "fd00:0::2",
-    ]].map(([address, host]) => [
+    [
+      ["127.0.0.1", "0.0.0.0"],
+      ["127.0.0.1", "LocalHost"],
+      ["[::1]", "::"],
+      ["[fd00::2]", "fd00:0::2"],
+    ].map(([address, host]) => [
       `follows from ${host} for ${address}`,
       [
         identify(

@@ -228,12 +228,10 @@ describe("Diagnosis limits", () => {
       const header = { correlationId: i, clientId: `client-${i}`, headerVersion: 1 };
       diagnosis.add(request({ groupId: "g", memberId: "" }, { ...api, header, id: 2 * i }));
       diagnosis.add(
-        response({ errorCode: 0, throttleTimeMs: 900 }, {
-          ...api,
-          header,
-          id: 2 * i + 1,
-          pairedWith: 2 * i,
-        }),
+        response(
+          { errorCode: 0, throttleTimeMs: 900 },
+          { ...api, header, id: 2 * i + 1, pairedWith: 2 * i },
+        ),
       );
     }
     const findings = diagnosis.read();

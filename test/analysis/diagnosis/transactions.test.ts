@@ -125,10 +125,13 @@ describeCases("fenced-producer", {
         }],
       }],
     }];
-    s.bootstrap().call(1, "AddPartitionsToTxn", 4, { transactions: [] }, {
-      throttleTimeMs: 0,
-      resultsByTransaction,
-    });
+    s.bootstrap().call(
+      1,
+      "AddPartitionsToTxn",
+      4,
+      { transactions: [] },
+      { throttleTimeMs: 0, resultsByTransaction },
+    );
   }],
   "ignores a response that cannot be trusted": [
     (s) => begin(s).pad("server"),
@@ -194,8 +197,12 @@ describeCases("open-transaction", {
   "stops following a partition once another consumer sees the transaction end": [(s) => {
     const { link } = hold(1)(s);
     new Consumer(s).fetch(4, 100, 105);
-    link.call(70, "Fetch", 11, { maxWaitMs: 0, minBytes: 1, sessionEpoch: 1, topics: [] }, {
-      responses: [],
-    });
+    link.call(
+      70,
+      "Fetch",
+      11,
+      { maxWaitMs: 0, minBytes: 1, sessionEpoch: 1, topics: [] },
+      { responses: [] },
+    );
   }],
 });

@@ -410,10 +410,13 @@ function transform(isCommitted: boolean, errorCode = 0): Stage {
       new Consumer(link, { memberId: "app" }).commit(time + 0.2, 1_000 + 10 * time, { txn: "t" });
       const request = { transactionalId: "t", producerId: 7n, producerEpoch: 0 };
       const committed = isCommitted || time <= 15;
-      link.call(time + 0.3, "EndTxn", 3, { ...request, committed }, {
-        throttleTimeMs: 0,
-        errorCode: time <= 15 ? 0 : errorCode,
-      });
+      link.call(
+        time + 0.3,
+        "EndTxn",
+        3,
+        { ...request, committed },
+        { throttleTimeMs: 0, errorCode: time <= 15 ? 0 : errorCode },
+      );
     }
   });
 }

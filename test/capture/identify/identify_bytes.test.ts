@@ -273,10 +273,11 @@ describe("identifyBytes with a response", () => {
 
   it("shows no fields if a value is implausible", async () => {
     for (
-      const fields of [{ errorCode: 5_000 }, { throttleTimeMs: 2e9 }, {
-        controllerId: 1,
-        clusterId: "\x01",
-      }]
+      const fields of [
+        { errorCode: 5_000 },
+        { throttleTimeMs: 2e9 },
+        { controllerId: 1, clusterId: "\x01" },
+      ]
     ) {
       const frame = response(ApiKey.Metadata, 13, 7, { ...CLUSTER, ...fields });
       expect(await identify(frame))
@@ -489,9 +490,10 @@ describe("identifyBytes with the option as", () => {
     const [first, second] = await identify(resize(splice(metadataResponse, 8, 1)), {
       as: "MetadataResponse",
     });
-    expect([first!.versions, second!.problems]).toEqual([[11, 12], [
-      "the header lacks tagged fields",
-    ]]);
+    expect([first!.versions, second!.problems]).toEqual([
+      [11, 12],
+      ["the header lacks tagged fields"],
+    ]);
   });
 
   it("finds a header in which both the size and the client ID are wrong", async () => {

@@ -56,9 +56,11 @@ describe("Frame splitting", () => {
       const events = await decodeAll(pcapFile(packets));
       const [, truncated] = selectFrames(events);
       if (kept < 4) expect(countKind(events, "gap"), `${kept}`).toBe(1);
-      else {expect(truncated!.range, `${kept}`).toMatchObject({
+      else {
+        expect(truncated!.range, `${kept}`).toMatchObject({
           missing: responseFrame.length - kept,
-        });}
+        });
+      }
       if (kept >= 8) expect(truncated!.pairedWith, `${kept}`).toBe(2);
       expect(describeEvent(events.at(-1)!)).toMatch(/closed fin by client$/);
     }

@@ -111,9 +111,10 @@ describe("The user's limits", () => {
     const tracker = new KafkaTracker(registry, { limits: { elements: 50 } });
     tracker.push(0, "request", undefined, metadataRequest(1));
     tracker.push(0, "response", undefined, concat(metadataResponse(8), listCluster(9, 1)));
-    expect(selectFrames(tracker.end())).toMatchObject([{ flags: ["inferred"] }, {
-      reason: "orphan",
-    }]);
+    expect(selectFrames(tracker.end())).toMatchObject([
+      { flags: ["inferred"] },
+      { reason: "orphan" },
+    ]);
   });
 
   it("do not keep a connection from being detected", async () => {

@@ -84,10 +84,10 @@ describe("limits.frameBytes", () => {
   for (const delta of [-1, 0, 1]) {
     it(`${delta > 0 ? "rejects" : "accepts"} a frame whose size differs from it by ${delta}`, () => {
       for (
-        const [direction, frame] of [["request", requestFrame], [
-          "response",
-          responseFrame,
-        ]] as const
+        const [direction, frame] of [
+          ["request", requestFrame],
+          ["response", responseFrame],
+        ] as const
       ) {
         const limits = { frameBytes: frame.length - 4 - delta };
         const tracker = new KafkaTracker(registry, { limits });

@@ -122,7 +122,10 @@ describe("A capture", () => {
     const events = await Array.fromAsync(decodeCapture(file, registry));
     const { id, message } = events.findLast((it) => it.kind === "message")!;
     expect(message).toMatchObject({ errorMessage: "*".repeat(16) });
-    const session = new Session({ redact: true, showRecords: false, ports: [], decode: "all" }, () => {});
+    const session = new Session(
+      { redact: true, showRecords: false, ports: [], decode: "all" },
+      () => {},
+    );
     await session.read(new Blob([file.slice()]));
     const { data } = await session.exportEvent(id, "hex");
     expect(`${data}`.replaceAll(/\s/g, "")).toContain("2a".repeat(16));

@@ -14,10 +14,10 @@ setFlagsFromString("--expose-gc");
 const collectGarbage: () => void = runInNewContext("gc");
 const MB = 2 ** 20;
 const noise = new Random(1).bytes(MB);
-const ENDPOINTS = [{ address: "10.0.0.1", port: 40_000 }, {
-  address: "10.0.0.2",
-  port: 36_333,
-}] as const;
+const ENDPOINTS = [
+  { address: "10.0.0.1", port: 40_000 },
+  { address: "10.0.0.2", port: 36_333 },
+] as const;
 
 function measureMemory(): number {
   collectGarbage();

@@ -20,47 +20,71 @@ type Handshake = readonly [name: string, detail: string, sent: Uint8Array[], rep
 
 const ACCEPTED: readonly Handshake[] = [
   ["SOCKS4", "socks4 10.0.0.7:9092", [SOCKS4_REQUEST], [SOCKS4_REPLY]],
-  ["SOCKS4a", "socks4 kafka-1:9092", [
-    concat(fromHex("0401238400000001"), ascii("alice\0kafka-1\0")),
-  ], [SOCKS4_REPLY]],
-  ["SOCKS5", "socks5 10.0.0.7:9092", [fromHex("050100"), fromHex("050100010a0000072384")], [
-    fromHex("0500"),
-    SOCKS5_REPLY,
-  ]],
-  ["SOCKS5 with IPv6", "socks5 [::1]:9092", [
-    fromHex("050100"),
-    fromHex(`05010004${"00".repeat(15)}012384`),
-  ], [fromHex("0500"), fromHex(`05000004${"00".repeat(18)}`)]],
-  ["SOCKS5 with a password", "socks5 kafka-1:9092", [fromHex("05020002"), LOGIN, SOCKS5_REQUEST], [
-    fromHex("0502"),
-    fromHex("0100"),
-    SOCKS5_REPLY,
-  ]],
-  ["HTTP CONNECT", "http-connect kafka-1:9092", [ascii(`${CONNECT}${AUTHORIZATION}\r\n`)], [
-    ascii(GRANTED),
-  ]],
-  ["HTTP CONNECT with a challenge", "http-connect kafka-1:9092", [
-    ascii(`${CONNECT}\r\n`),
-    ascii(`${CONNECT}${AUTHORIZATION}\r\n`),
-  ], [ascii(CHALLENGE), ascii(GRANTED)]],
-  ["HTTP CONNECT with a password in its target", "http-connect", [
-    ascii("CONNECT alice:hunter2@kafka-1:9092 HTTP/1.1\r\n\r\n"),
-  ], [ascii(GRANTED)]],
+  [
+    "SOCKS4a",
+    "socks4 kafka-1:9092",
+    [concat(fromHex("0401238400000001"), ascii("alice\0kafka-1\0"))],
+    [SOCKS4_REPLY],
+  ],
+  [
+    "SOCKS5",
+    "socks5 10.0.0.7:9092",
+    [fromHex("050100"), fromHex("050100010a0000072384")],
+    [fromHex("0500"), SOCKS5_REPLY],
+  ],
+  [
+    "SOCKS5 with IPv6",
+    "socks5 [::1]:9092",
+    [fromHex("050100"), fromHex(`05010004${"00".repeat(15)}012384`)],
+    [fromHex("0500"), fromHex(`05000004${"00".repeat(18)}`)],
+  ],
+  [
+    "SOCKS5 with a password",
+    "socks5 kafka-1:9092",
+    [fromHex("05020002"), LOGIN, SOCKS5_REQUEST],
+    [fromHex("0502"), fromHex("0100"), SOCKS5_REPLY],
+  ],
+  [
+    "HTTP CONNECT",
+    "http-connect kafka-1:9092",
+    [ascii(`${CONNECT}${AUTHORIZATION}\r\n`)],
+    [ascii(GRANTED)],
+  ],
+  [
+    "HTTP CONNECT with a challenge",
+    "http-connect kafka-1:9092",
+    [ascii(`${CONNECT}\r\n`), ascii(`${CONNECT}${AUTHORIZATION}\r\n`)],
+    [ascii(CHALLENGE), ascii(GRANTED)],
+  ],
+  [
+    "HTTP CONNECT with a password in its target",
+    "http-connect",
+    [ascii("CONNECT alice:hunter2@kafka-1:9092 HTTP/1.1\r\n\r\n")],
+    [ascii(GRANTED)],
+  ],
 ];
 
 const REFUSED: readonly Handshake[] = [
   ["a SOCKS4 request", "socks4 10.0.0.7:9092", [SOCKS4_REQUEST], [fromHex("005b000000000000")]],
-  ["a SOCKS5 request", "socks5 kafka-1:9092", [fromHex("050100"), SOCKS5_REQUEST], [
-    fromHex("0500"),
-    fromHex("05050001000000000000"),
-  ]],
+  [
+    "a SOCKS5 request",
+    "socks5 kafka-1:9092",
+    [fromHex("050100"), SOCKS5_REQUEST],
+    [fromHex("0500"), fromHex("05050001000000000000")],
+  ],
   ["a SOCKS5 login", "socks5", [fromHex("05020002"), LOGIN], [fromHex("0502"), fromHex("0101")]],
-  ["CONNECT", "http-connect kafka-1:9092", [ascii(`${CONNECT}\r\n`)], [
-    ascii("HTTP/1.1 403 Forbidden\r\n\r\n"),
-  ]],
-  ["a CONNECT login", "http-connect kafka-1:9092", [ascii(`${CONNECT}${AUTHORIZATION}\r\n`)], [
-    ascii(CHALLENGE),
-  ]],
+  [
+    "CONNECT",
+    "http-connect kafka-1:9092",
+    [ascii(`${CONNECT}\r\n`)],
+    [ascii("HTTP/1.1 403 Forbidden\r\n\r\n")],
+  ],
+  [
+    "a CONNECT login",
+    "http-connect kafka-1:9092",
+    [ascii(`${CONNECT}${AUTHORIZATION}\r\n`)],
+    [ascii(CHALLENGE)],
+  ],
 ];
 
 describe("Kafka traffic after a preamble", () => {

@@ -21,10 +21,10 @@ const samples = await createSecretSamples();
 
 const newest = selectNewestVersions(samples);
 
-const HEARTBEAT_EXCHANGE: readonly DirectedFrame[] = [["request", heartbeatRequest(51)], [
-  "response",
-  heartbeatResponse(51),
-]];
+const HEARTBEAT_EXCHANGE: readonly DirectedFrame[] = [
+  ["request", heartbeatRequest(51)],
+  ["response", heartbeatResponse(51)],
+];
 
 describe("Redaction of corrupt or unrecognised frames", () => {
   /** Corrupts one byte at a time, and returns the cases that leak. */

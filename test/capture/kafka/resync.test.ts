@@ -389,10 +389,10 @@ describe("A row of frames", () => {
     const responses = selectFrames(await decodeAll(pcapFile(packets))).filter(({ direction }) =>
       direction === "response"
     );
-    expect(responses.map(({ pairedWith, flags }) => [pairedWith !== undefined, flags])).toEqual([[
-      true,
-      [],
-    ], [true, []]]);
+    expect(responses.map(({ pairedWith, flags }) => [pairedWith !== undefined, flags])).toEqual([
+      [true, []],
+      [true, []],
+    ]);
   });
 
   it("is believed once it is longer than a record can be, in a saturated stream", async () => {

@@ -151,13 +151,14 @@ describe("SegmentReader with IP headers", () => {
 
   it("reports 10 identical problems individually and the rest at the end", () => {
     for (
-      const [n, reported, rest] of [[9, 9, []], [10, 10, []], [11, 11, ["1 more packet"]], [
-        3_010,
-        11,
-        [
+      const [n, reported, rest] of [
+        [9, 9, []],
+        [10, 10, []],
+        [11, 11, ["1 more packet"]],
+        [3_010, 11, [
           "3,000 more packets",
-        ],
-      ]] as const
+        ]],
+      ] as const
     ) {
       const packets = Array.from({ length: n }, () => ({ data: counting(3) }));
       const problems = formatProblems(

@@ -353,10 +353,10 @@ export async function decodeSample(
   return { events: await Promise.all(opened), summary: summary.read() };
 }
 
-const ENDPOINTS = [{ address: "10.0.0.1", port: 40_000 }, {
-  address: "10.0.0.2",
-  port: 9092,
-}] as const;
+const ENDPOINTS = [
+  { address: "10.0.0.1", port: 40_000 },
+  { address: "10.0.0.2", port: 9092 },
+] as const;
 
 export function replaceLastFrame(
   { frames }: Sample,
@@ -438,10 +438,10 @@ function collectStrings(value: unknown): string[] {
   ];
 }
 
-export const METADATA_EXCHANGE: readonly DirectedFrame[] = [["request", metadataRequest(50)], [
-  "response",
-  metadataResponse(50),
-]];
+export const METADATA_EXCHANGE: readonly DirectedFrame[] = [
+  ["request", metadataRequest(50)],
+  ["response", metadataResponse(50)],
+];
 
 export const KEEP_RAW: PushOptions = { keepRaw: "always" };
 

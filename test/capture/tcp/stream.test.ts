@@ -102,10 +102,11 @@ describe("TcpTracker.push()", () => {
   });
 
   it("starts a stream without a SYN at its first data, not at an ACK", () => {
-    const segments: SegmentInit[] = [{ seq: 50, ack: 9 }, { seq: 70, data: "a" }, {
-      seq: 71,
-      data: "b",
-    }];
+    const segments: SegmentInit[] = [
+      { seq: 50, ack: 9 },
+      { seq: 70, data: "a" },
+      { seq: 71, data: "b" },
+    ];
     const tracked = new Tracked();
     expect([...tracked.push(...segments), ...tracked.end()]).toEqual([
       "#0 open",

@@ -191,10 +191,11 @@ describe("TcpTracker with reused endpoints", () => {
   });
 
   it("starts a new connection on data from a side that was silent before the reset", () => {
-    const segments = [{ seq: 1, data: "a" }, { seq: 2, flags: "R" }, {
-      side: 1,
-      data: "x",
-    }] as const;
+    const segments = [
+      { seq: 1, data: "a" },
+      { seq: 2, flags: "R" },
+      { side: 1, data: "x" },
+    ] as const;
     expect(track(segments).slice(2)).toEqual([
       "#0 close reset by 0",
       "#1 open",
@@ -262,10 +263,13 @@ describe("TcpTracker with reused endpoints", () => {
 
   it("ignores resets and FINs with implausible sequence numbers", () => {
     const far = 2 ** 30 + 10;
-    const segments = [...handshake(), { seq: 1, data: "a" }, { seq: far, flags: "R" }, {
-      seq: far,
-      flags: "F",
-    }, { seq: 2, data: "b" }];
+    const segments = [
+      ...handshake(),
+      { seq: 1, data: "a" },
+      { seq: far, flags: "R" },
+      { seq: far, flags: "F" },
+      { seq: 2, data: "b" },
+    ];
     expect(track(segments)).toEqual(["#0 open", "#0.0 a", "#0.0 b", "#0 close end"]);
   });
 });
@@ -290,11 +294,11 @@ describe("TcpTracker at the end of a connection", () => {
   });
 
   it("ignores a FIN that contradicts the sender's data or SYN", () => {
-    const early = [{ seq: 20 }, { seq: 5, flags: "F" }, {
-      seq: 11,
-      flags: "S",
-      data: "a",
-    }] as const;
+    const early = [
+      { seq: 20 },
+      { seq: 5, flags: "F" },
+      { seq: 11, flags: "S", data: "a" },
+    ] as const;
     expect(track(early)).toEqual(["#0 open", "#0.0 a", "#0 close end"]);
     const seqDistance = { seq: 5, data: "ef" };
     expect(track([...handshake(), seqDistance, { seq: 3, flags: "F" }, { seq: 1, data: "abcd" }]))

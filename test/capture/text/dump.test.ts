@@ -237,11 +237,12 @@ describe("readText finds the columns of a hex dump", () => {
     for (const ascii of ["cafe", "12 34", "12", "|", "| 12", "ab -", " 20", "..."]) {
       const pairs = toHex(new TextEncoder().encode(ascii)).replace(/..\B/g, "$& ");
       for (
-        const [colon, open, close] of [[":", "", ""], ["", "", ""], ["", "|", "|"], [
-          " |",
-          "| ",
-          "",
-        ]]
+        const [colon, open, close] of [
+          [":", "", ""],
+          ["", "", ""],
+          ["", "|", "|"],
+          [" |", "| ", ""],
+        ]
       ) {
         const text = `0000${colon} ${ROW} ${open}${ASCII}${close}\n` +
           `0010${colon} ${pairs} ${open}${ascii}${close}`;

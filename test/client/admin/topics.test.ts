@@ -20,9 +20,10 @@ describe("the admin client's topics", () => {
   scenario("are created, listed, described, grown and deleted", async (site) => {
     const admin = await site.connectAdmin();
     const configs = { "retention.ms": "60000" };
-    await admin.createTopics([{ name: "b", partitions: 3, replicationFactor: 2, configs }, {
-      name: "a",
-    }]);
+    await admin.createTopics([
+      { name: "b", partitions: 3, replicationFactor: 2, configs },
+      { name: "a" },
+    ]);
     expect(await admin.listTopics()).toEqual(["a", "b", "orders"]);
     await admin.createPartitions([{ name: "b", partitions: 4 }]);
     const [b, a] = await admin.describeTopics(["b", "a"]);

@@ -80,21 +80,26 @@ describe("Cluster call results", () => {
   };
   for (
     const [what, options, expected] of [
-      ["cannot be encoded", { message: { statesFilter: 7 } }, {
-        reason: "ENCODE",
-        sent: "no",
-        detail: expect.stringContaining("statesFilter"),
-        error: expect.any(EncodeError),
-      }],
-      ["is too large", { message: { statesFilter: ["x".repeat(1_000)] } }, {
-        reason: "FRAME_TOO_LARGE",
-        sent: "no",
-      }],
-      ["gets a response that cannot be decoded", { api: { ...ListGroups, decodeResponse } }, {
-        reason: "DECODE",
-        sent: "maybe",
-        error: thrown,
-      }],
+      [
+        "cannot be encoded",
+        { message: { statesFilter: 7 } },
+        {
+          reason: "ENCODE",
+          sent: "no",
+          detail: expect.stringContaining("statesFilter"),
+          error: expect.any(EncodeError),
+        },
+      ],
+      [
+        "is too large",
+        { message: { statesFilter: ["x".repeat(1_000)] } },
+        { reason: "FRAME_TOO_LARGE", sent: "no" },
+      ],
+      [
+        "gets a response that cannot be decoded",
+        { api: { ...ListGroups, decodeResponse } },
+        { reason: "DECODE", sent: "maybe", error: thrown },
+      ],
     ] as const
   ) {
     it(`a request that ${what} fails without affecting its connection`, () => {

@@ -34,10 +34,10 @@ describe("Cluster coordinator lookup", () => {
 
   it("is shared by concurrent calls with the same type and key", () => {
     const h = startCluster();
-    const others = [{ ...COORDINATOR, key: "h" }, {
-      coordinator: "transaction",
-      key: "g",
-    }] as const;
+    const others = [
+      { ...COORDINATOR, key: "h" },
+      { coordinator: "transaction", key: "g" },
+    ] as const;
     const routes = [COORDINATOR, COORDINATOR, ...others];
     for (const id of routes.map((route) => h.call(route))) h.servedBy(id);
     expect(countLookups(h)).toBe(3);

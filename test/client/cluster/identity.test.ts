@@ -117,9 +117,10 @@ describe("Cluster identity check in ApiVersions (KIP-1242)", () => {
       .toMatchObject([UNSET, { body: { clusterId: CLUSTER_ID, nodeId: 2 } }]);
   });
 
-  const OFF = [{ metadataRecoveryStrategy: "none" }, {
-    metadataClusterCheckEnable: false,
-  }] as const;
+  const OFF = [
+    { metadataRecoveryStrategy: "none" },
+    { metadataClusterCheckEnable: false },
+  ] as const;
   for (const options of OFF) {
     it(`is disabled by ${JSON.stringify(options)}`, () => {
       expect(startCluster(options).connect(2).requests("ApiVersions"))

@@ -32,9 +32,14 @@ describe("Cluster.handle with malformed input", () => {
   const toCalls = (field: string, values: unknown[]) =>
     values.map((value) => ({ ...CALL, [field]: value }));
   const INVALID: { readonly [what: string]: readonly unknown[] } = {
-    "an unknown input type": [undefined, null, "tick", {}, { type: "connect" }, {
-      type: "constructor",
-    }],
+    "an unknown input type": [
+      undefined,
+      null,
+      "tick",
+      {},
+      { type: "connect" },
+      { type: "constructor" },
+    ],
     "an invalid call ID": [...toCalls("id", [undefined, -1, 1.5, "1"]), { type: "abortCall" }],
     "an invalid API": toCalls("api", [undefined, 16, { key: 16 }]),
     "an invalid route": toCalls("route", [
@@ -57,10 +62,10 @@ describe("Cluster.handle with malformed input", () => {
     }],
     "an invalid topic list": [undefined, "t", [1], [""], ["\ud800"], ["x".repeat(10_001)]]
       .flatMap((topics) => ["useTopics", "addTopics"].map((type) => ({ type, topics }))),
-    "an invalid redirector": [{ type: "setRedirector" }, {
-      type: "setRedirector",
-      redirector: "rules",
-    }],
+    "an invalid redirector": [
+      { type: "setRedirector" },
+      { type: "setRedirector", redirector: "rules" },
+    ],
     "an invalid report": [
       { type: "peerClosed", connection: "b:-1/main" },
       { type: "peerClosed", attempt: 1 },

@@ -133,11 +133,10 @@ describe("A node route", () => {
 
 describe("Calls with the same node route and no retries", () => {
   const submit = (h: ClusterHarness, id: number) =>
-    h.submitCall({ node: 1 }, {
-      api: ListGroups,
-      message: { statesFilter: [`${id}`] },
-      retries: 0,
-    });
+    h.submitCall(
+      { node: 1 },
+      { api: ListGroups, message: { statesFilter: [`${id}`] }, retries: 0 },
+    );
   const listReceived = (h: ClusterHarness) =>
     h.requests("ListGroups").flatMap(({ body }) => Object(body).statesFilter.map(Number));
   const redirect = (h: ClusterHarness) => {

@@ -56,14 +56,16 @@ describe("Pods in a cluster view (KIP-1095)", () => {
   const OTHERS = { 1: "blue" };
   for (
     const [behaviour, responses, expected] of [
-      ["stays stale while brokers report no pods at all", [{}, {}, {}, PODS], [
-        "green stale",
-        "green seen",
-      ]],
-      ["is dropped when two responses in a row list only other pods", [OTHERS, OTHERS], [
-        "green stale",
-        "null none",
-      ]],
+      [
+        "stays stale while brokers report no pods at all",
+        [{}, {}, {}, PODS],
+        ["green stale", "green seen"],
+      ],
+      [
+        "is dropped when two responses in a row list only other pods",
+        [OTHERS, OTHERS],
+        ["green stale", "null none"],
+      ],
       ["is kept if those responses are not consecutive", [OTHERS, {}, OTHERS], ["green stale"]],
       ["that changes is reported once", [{ 2: "red" }, { 2: "red" }], ["red seen"]],
     ] as const

@@ -52,18 +52,18 @@ describe("Cluster rebootstrap when no node is available (KIP-899)", () => {
   });
 
   for (
-    const [reason, connectTimeoutMs, dials] of [["CONNECT_TIMEOUT", 1_000, 2], [
-      "SETUP_TIMEOUT",
-      null,
-      1,
-    ]] as const
+    const [reason, connectTimeoutMs, dials] of [
+      ["CONNECT_TIMEOUT", 1_000, 2],
+      ["SETUP_TIMEOUT", null, 1],
+    ] as const
   ) {
     it(`${dials > 1 ? "waits" : "does not wait"} for a node's second address after ${reason}`, () => {
       // Node 2 has one address, and stays in its backoff.
       const redirector = "b1.test => first.test | second.test";
-      const h = new ClusterHarness({ redirector, connectTimeoutMs, reconnectBackoffMs: 20_000 }, {
-        nodes: [1, 2],
-      });
+      const h = new ClusterHarness(
+        { redirector, connectTimeoutMs, reconnectBackoffMs: 20_000 },
+        { nodes: [1, 2] },
+      );
       h.setMode("blackHole", "first.test:9092", "second.test:9092").setMode("down", 2);
       h.start().kill(BOOTSTRAP).requestRefresh().runUntilNext("rebootstrapped");
       expect(h.disconnects.filter((it) => it.endsWith(reason))).toHaveLength(dials);

@@ -4,9 +4,10 @@ import { range } from "../../support/lists.ts";
 
 describe("Cluster.view", () => {
   it("is empty at first, and then contains the nodes sorted by ID", () => {
-    const h = new ClusterHarness({}, {
-      nodes: [{ nodeId: 2, rack: "a", pod: "blue" }, { nodeId: 1, port: 9095 }],
-    });
+    const h = new ClusterHarness(
+      {},
+      { nodes: [{ nodeId: 2, rack: "a", pod: "blue" }, { nodeId: 1, port: 9095 }] },
+    );
     expect(h.view)
       .toMatchObject({ clusterId: null, controllerId: -1, generation: 0, nodes: [], topics: [] });
     expect(h.start().view).toMatchObject({ clusterId: CLUSTER_ID, controllerId: 1, generation: 1 });

@@ -35,9 +35,11 @@ async function connect(
   const result = track(connecting.then(async (client) => {
     // The broker advertises localhost.
     if ("view" in client && hosts["localhost"]) {
-      await client.call(Metadata, { topics: [] }, {
-        route: { node: client.view().nodes[0]!.nodeId },
-      });
+      await client.call(
+        Metadata,
+        { topics: [] },
+        { route: { node: client.view().nodes[0]!.nodeId } },
+      );
     }
     await client.close();
   }));

@@ -19,10 +19,11 @@ function faulty(kind: "refuse" | "blackHole" | "hangUp", ...nodeIds: number[]): 
 describe("connectCluster", () => {
   it("loads the nodes and the topics of its option from one bootstrap server", async () => {
     for (
-      const [options, topics] of [[{}, []], [{ topics: ["orders"] }, ["orders"]], [
-        { topics: null },
-        ["orders"],
-      ]] as const
+      const [options, topics] of [
+        [{}, []],
+        [{ topics: ["orders"] }, ["orders"]],
+        [{ topics: null }, ["orders"]],
+      ] as const
     ) {
       const world = await new ClusterWorld().begin(options);
       expect(world.client.view()).toMatchObject({

@@ -110,10 +110,10 @@ describe("ClusterClient.setRedirector", () => {
     const { client, network } = world;
     network.listener("tunnel:1").broker = world.broker(2);
     for (
-      const [redirector, address] of [["b2:9092 => tunnel:1", "tunnel:1"], [
-        null,
-        "b2:9092",
-      ]] as const
+      const [redirector, address] of [
+        ["b2:9092 => tunnel:1", "tunnel:1"],
+        [null, "b2:9092"],
+      ] as const
     ) {
       client.setRedirector(redirector);
       expect(() => client.setRedirector(5 as never)).toThrow(OptionsError);

@@ -68,9 +68,10 @@ describe("a dialer with resolve(), open() and secure()", () => {
   });
 
   it("is rejected if the rules need TLS names that it cannot set", async () => {
-    const steps = recordSteps({ tls: true, redirector: "* => gw.test" }, {
-      capabilities: { tlsNames: false },
-    });
+    const steps = recordSteps(
+      { tls: true, redirector: "* => gw.test" },
+      { capabilities: { tlsNames: false } },
+    );
     expect(await catchRejection(steps)).toMatchObject({
       issues: [{ code: "TLS_NAMES_UNSUPPORTED" }],
     });
@@ -166,10 +167,11 @@ describe("a dialer failure", () => {
 describe("an asynchronous redirector", () => {
   it("is called once per attempt, also after it has failed or rejected the address", async () => {
     const inputs: RedirectInput[] = [];
-    const decisions: (RedirectDecision | undefined)[] = [undefined, {
-      type: "reject",
-      message: "not yet",
-    }, { type: "to", port: 1234 }];
+    const decisions: (RedirectDecision | undefined)[] = [
+      undefined,
+      { type: "reject", message: "not yet" },
+      { type: "to", port: 1234 },
+    ];
     const attempt = await connecting({
       retryConnect: true,
       redirector(input) {

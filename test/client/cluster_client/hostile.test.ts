@@ -313,12 +313,16 @@ describe("BrokerClient.call with a message that has a getter", () => {
     const controller = new AbortController();
     const world = await connected();
     const { client, network } = world;
-    const aborting = track(client.call(Read, {
-      get text() {
-        controller.abort();
-        return "aborted";
+    const aborting = track(client.call(
+      Read,
+      {
+        get text() {
+          controller.abort();
+          return "aborted";
+        },
       },
-    }, { signal: controller.signal }));
+      { signal: controller.signal },
+    ));
     await nextTurn();
     expect([getDetails(aborting.error)["reason"], getDetails(aborting.error)["sent"]]).toEqual([
       "ABORTED",

@@ -159,10 +159,10 @@ describe("calls that wait for a BrokerClient to reconnect", () => {
     ].map(track);
     broker.versions = { Echo: { max: 2 } };
     await clock.advance(50);
-    expect(network.socket.requests.slice(1)).toMatchObject([{ body: "any", apiVersion: 2 }, {
-      body: "one",
-      apiVersion: 1,
-    }]);
+    expect(network.socket.requests.slice(1)).toMatchObject([
+      { body: "any", apiVersion: 2 },
+      { body: "one", apiVersion: 1 },
+    ]);
     expect(client.versions[Echo.key]).toEqual({ min: 0, max: 2 });
     expect(calls[1]!.error).toBeInstanceOf(EncodeError);
     await end(world);

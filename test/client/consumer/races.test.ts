@@ -82,7 +82,7 @@ describeGroups("close with a stuck handler", (group) => {
       for (const second of [undefined, 1_000]) {
         // Half of the cases have every pair of values.
         const isQuick = [mode === "implicit", order === "close first", second === undefined]
-              .filter(Boolean).length % 2 === 1;
+          .filter(Boolean).length % 2 === 1;
         scenario(
           `commits and leaves in time (${mode}, ${order}, second limit ${second})${
             slowUnless(isQuick)

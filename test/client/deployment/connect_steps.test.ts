@@ -105,7 +105,9 @@ describe("a server that hangs up after rejecting a version of ApiVersions", () =
   scenario("is explained with the cap to set", async (t) => {
     const dialer = dialStrictServer(t);
     const { message } = await catchClientError(t.connectProducer({ dialer }));
-    expect(message).toMatch(/rejected ApiVersions version 3, so the client tried version 2.*maxApiVersions/);
+    expect(message).toMatch(
+      /rejected ApiVersions version 3, so the client tried version 2.*maxApiVersions/,
+    );
     expect((await check(t, { dialer })).text).toMatch(/tried version 2.*max\.api\.versions/);
   }, OLD);
 

@@ -297,11 +297,10 @@ describe("a broker that closes the connection at large requests", () => {
   });
 
   for (
-    const [between, kb, times] of [["a small one fails", 1, 3], [
-      "a large one works",
-      60,
-      1,
-    ]] as const
+    const [between, kb, times] of [
+      ["a small one fails", 1, 3],
+      ["a large one works", 60, 1],
+    ] as const
   ) {
     it(`is not suspected if ${between} in between`, async () => {
       const { site } = setUp(LIMITED);

@@ -163,9 +163,11 @@ describe("an error code of a lookup", () => {
         times: Infinity,
       });
       const route = { coordinator: "group", key: "g" } as const;
-      const call = client.call(OffsetFetch, { groups: [{ groupId: "g", topics: null }] }, {
-        route,
-      });
+      const call = client.call(
+        OffsetFetch,
+        { groups: [{ groupId: "g", topics: null }] },
+        { route },
+      );
       const error = await catchClientError(site.clock.run(call));
       expect(error).toMatchObject({ reason, errorCode, sent: "no" });
       expect(error.message).toContain(name);

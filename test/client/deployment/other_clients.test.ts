@@ -18,14 +18,20 @@ it("a group's leader gives a member with kafka-go's subscription its share", asy
   // It is labelled version 1, but ends after the topics and the user data, as version 0 does.
   const metadata = fromHex("0001 00000001 00066f7264657273 ffffffff");
   const other = await site.connectCluster();
-  const { memberId, generationId } = await site.clock.run(other.call(JoinGroup, {
-    groupId,
-    memberId: "",
-    sessionTimeoutMs: 30_000,
-    rebalanceTimeoutMs: 30_000,
-    protocolType: "consumer",
-    protocols: [{ name: "range", metadata }],
-  }, { version: 2 }));
+  const { memberId, generationId } = await site.clock.run(
+    other.call(
+      JoinGroup,
+      {
+        groupId,
+        memberId: "",
+        sessionTimeoutMs: 30_000,
+        rebalanceTimeoutMs: 30_000,
+        protocolType: "consumer",
+        protocols: [{ name: "range", metadata }],
+      },
+      { version: 2 },
+    ),
+  );
   const { assignment } = await site.clock.run(
     other.call(SyncGroup, { groupId, memberId, generationId }, { version: 0 }),
   );

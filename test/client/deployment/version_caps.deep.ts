@@ -13,10 +13,12 @@ type Group = "classic" | "consumer" | "share";
 async function run(site: Deployment, group: Group, maxApiVersions: Caps): Promise<string[]> {
   const { clock } = site;
   const admin = await site.connectAdmin();
-  await clock.run(admin.alterConfigs({ group: "g" }, {
-    "share.auto.offset.reset": "earliest",
-    "share.isolation.level": "read_committed",
-  }));
+  await clock.run(
+    admin.alterConfigs(
+      { group: "g" },
+      { "share.auto.offset.reset": "earliest", "share.isolation.level": "read_committed" },
+    ),
+  );
   await clock.run(admin.close());
   const producer = await site.connectProducer({ transactionalId: "x", maxApiVersions });
   const write = (value: string) =>

@@ -205,10 +205,11 @@ describe("EffectiveConfig consumer timeouts", () => {
 describe("EffectiveConfig value parsing", () => {
   it("parses acks as all, -1, 0 or 1, and nothing else", () => {
     const parse = (acks: string) => {
-      const harness = startActive("producer", { acks }, {
-        ...STATIC,
-        acks: /1/.test(acks) ? 0 : 1,
-      });
+      const harness = startActive(
+        "producer",
+        { acks },
+        { ...STATIC, acks: /1/.test(acks) ? 0 : 1 },
+      );
       return harness.emitted("ignored")[0] ?? harness.effective["acks"];
     };
     expect(["all", "All", "\tALL\n", "-1", "0", " 1 "].map(parse)).toEqual([-1, -1, -1, -1, 0, 1]);

@@ -78,21 +78,27 @@ export function encodeReply(frame: Frame, reply: Reply, traits: BrokerTraits): U
     case ApiKey.ApiVersions:
       return versionsReply({ ...frame, correlationId }, reply, traits);
     case ApiKey.SaslHandshake:
-      return reply === "undecodable"
-        ? responseFrame(correlationId, [0])
-        : encodeResponseFrame(SaslHandshakeServer, { correlationId }, {
+      return reply === "undecodable" ? responseFrame(correlationId, [0]) : encodeResponseFrame(
+        SaslHandshakeServer,
+        { correlationId },
+        {
           errorCode: reply === "error" ? ErrorCode.UNSUPPORTED_SASL_MECHANISM : 0,
           mechanisms: ["PLAIN"],
-        }, frame.apiVersion);
+        },
+        frame.apiVersion,
+      );
     case ApiKey.SaslAuthenticate:
-      return reply === "undecodable"
-        ? responseFrame(correlationId, [0, 0])
-        : encodeResponseFrame(SaslAuthenticateServer, { correlationId }, {
+      return reply === "undecodable" ? responseFrame(correlationId, [0, 0]) : encodeResponseFrame(
+        SaslAuthenticateServer,
+        { correlationId },
+        {
           errorCode: reply === "error" ? ErrorCode.SASL_AUTHENTICATION_FAILED : 0,
           errorMessage: null,
           authBytes: new Uint8Array(reply === "challenge" ? 1 : 0),
           sessionLifetimeMs: BigInt(traits.sessionMs),
-        }, frame.apiVersion);
+        },
+        frame.apiVersion,
+      );
     case -1:
       return new Uint8Array(4);
   }
@@ -121,11 +127,16 @@ function versionsReply(
     minVersion: min,
     maxVersion: Number(apiKey) === ApiKey.SaslHandshake ? handshakeMax : max,
   }));
-  const bytes = encodeResponseFrame(ApiVersionsServer, { correlationId }, {
-    errorCode: errorCode ?? 0,
-    apiKeys,
-    ...(reply === "throttling" && { throttleTimeMs: throttleMs }),
-  }, unsupported ? 0 : apiVersion);
+  const bytes = encodeResponseFrame(
+    ApiVersionsServer,
+    { correlationId },
+    {
+      errorCode: errorCode ?? 0,
+      apiKeys,
+      ...(reply === "throttling" && { throttleTimeMs: throttleMs }),
+    },
+    unsupported ? 0 : apiVersion,
+  );
   return reply === "trailing" ? withTrailingByte(bytes) : bytes;
 }
 

@@ -52,15 +52,18 @@ export function tapShareRequests(
     });
     const [reader, writer] = [duplex.readable.getReader(), duplex.writable.getWriter()];
     return {
-      readable: new ReadableStream({
-        async pull(controller) {
-          const { done, value } = await reader.read();
-          if (done) return controller.close();
-          tapResponses(value);
-          controller.enqueue(value);
+      readable: new ReadableStream(
+        {
+          async pull(controller) {
+            const { done, value } = await reader.read();
+            if (done) return controller.close();
+            tapResponses(value);
+            controller.enqueue(value);
+          },
+          cancel: (reason) => reader.cancel(reason),
         },
-        cancel: (reason) => reader.cancel(reason),
-      }, { highWaterMark: 0 }),
+        { highWaterMark: 0 },
+      ),
       writable: new WritableStream({
         write: (bytes) => (tapRequests(bytes), writer.write(bytes)),
         close: () => writer.close(),

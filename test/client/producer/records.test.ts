@@ -38,10 +38,10 @@ describe("a record's fields", () => {
 
   it("mean none if the partition is null, or a header is undefined", () =>
     withProducer({ cluster: placeOn(1, 2), partitioner: () => 1 }, async (t) => {
-      const lists = [{ a: undefined, b: null }, [{ key: "a", value: undefined }, {
-        key: "b",
-        value: null,
-      }]];
+      const lists = [{ a: undefined, b: null }, [
+        { key: "a", value: undefined },
+        { key: "b", value: null },
+      ]];
       for (const headers of lists) await t.producer.send({ ...ORDER, partition: null, headers });
       expect(
         (await t.cluster.readRecords("orders")).map((

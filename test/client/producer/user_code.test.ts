@@ -111,12 +111,15 @@ describe("a getter of a record", () => {
     withProducer({}, async (t) => {
       await t.send("a");
       const sendAnother = () => (t.send("b", { key: "other key" }), "2");
-      const headers = [{ key: "first", value: "1" }, {
-        key: "second",
-        get value() {
-          return sendAnother();
+      const headers = [
+        { key: "first", value: "1" },
+        {
+          key: "second",
+          get value() {
+            return sendAnother();
+          },
         },
-      }];
+      ];
       await t.send("c", { key: "k", headers });
       expect((await t.cluster.readRecords("orders")).slice(1)).toMatchObject([
         { key: "other key", value: "b" },

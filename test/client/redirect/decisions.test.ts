@@ -61,14 +61,18 @@ describe("The decision of a redirector function", () => {
   };
   const invalid: [code: string, detail: string, ...decisions: unknown[]][] = [
     ["BAD_DECISION", "the decision's type is undefined", "keep", 7, {}, []],
-    ["BAD_DECISION", "return { host, port }", { hostname: "gw", port: 1 }, {
-      host: undefined,
-      port: 1,
-    }],
-    ["BAD_DECISION", `the decision's type is "dial"`, { type: "dial", host: "gw" }, {
-      type: "dial",
-      dial: [{}],
-    }],
+    [
+      "BAD_DECISION",
+      "return { host, port }",
+      { hostname: "gw", port: 1 },
+      { host: undefined, port: 1 },
+    ],
+    [
+      "BAD_DECISION",
+      `the decision's type is "dial"`,
+      { type: "dial", host: "gw" },
+      { type: "dial", dial: [{}] },
+    ],
     ["BAD_DECISION", 'or an object of type "keep"', { type: "toString" }, { type: Symbol() }],
     ["BAD_DECISION", "reading the decision threw an error", throwing],
     ["BAD_DECISION", "the decision has no candidates", list(undefined), list([])],

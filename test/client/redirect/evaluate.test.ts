@@ -112,34 +112,34 @@ describe("RedirectRules.evaluate", () => {
   type Brokers = (string | Overrides)[];
   const selectors: [selector: string, matching: Brokers, others: Brokers][] = [
     ["B1.internal.:9092", [{}, "b1.INTERNAL.", " b1.internal "], [{ port: 9093 }, "b2.internal"]],
-    ["[2001:db8::1%2]:9092", ["2001:DB8:0::1", "2001:db8::1%3"], [
-      { host: "2001:db8::1", port: 1 },
-      "2001:db8::2",
-    ]],
+    [
+      "[2001:db8::1%2]:9092",
+      ["2001:DB8:0::1", "2001:db8::1%3"],
+      [{ host: "2001:db8::1", port: 1 }, "2001:db8::2"],
+    ],
     ["10.9.8.7", ["::ffff:10.9.8.7", { host: "10.9.8.7", port: 1 }], ["::10.9.8.7"]],
     ["bücher.example", ["xn--bcher-kva.EXAMPLE", "BÜCHER.example."], [{}]],
-    [".Kafka.svc.", ["a.kafka.svc", "A.B.kafka.SVC."], [
-      "kafka.svc",
-      "xkafka.svc",
-      "a.kafka.svc.x",
-    ]],
+    [
+      ".Kafka.svc.",
+      ["a.kafka.svc", "A.B.kafka.SVC."],
+      ["kafka.svc", "xkafka.svc", "a.kafka.svc.x"],
+    ],
     [".bücher.example", ["b1.xn--bcher-kva.example"], ["xn--bcher-kva.example"]],
-    ["kafka-*.kafka.svc", ["kafka-0.kafka.svc", "KAFKA-.kafka.svc."], [
-      "kafka-0.a.kafka.svc",
-      "a.kafka-0.kafka.svc",
-      "kafka.kafka.svc",
-    ]],
+    [
+      "kafka-*.kafka.svc",
+      ["kafka-0.kafka.svc", "KAFKA-.kafka.svc."],
+      ["kafka-0.a.kafka.svc", "a.kafka-0.kafka.svc", "kafka.kafka.svc"],
+    ],
     ["*.svc", ["a.svc"], ["svc", "a.b.svc"]],
     ["**.svc", ["a.svc", "a.b.c.svc"], ["svc", "xsvc"]],
     ["a.**.*-1", ["a.b.c-1", "a.b.c.d-1"], ["a.c-1", "a.b.c-1.d"]],
     ["**", [{}, "localhost"], ["10.0.0.1", "::1"]],
     ["*.*.*.*", ["a.b.c.d"], ["10.0.0.1"]],
-    ["10.0.0.0/8", ["10.0.0.0", "10.255.255.255", "::ffff:10.1.1.1"], [
-      "11.0.0.0",
-      "9.255.255.255",
-      "::10.0.0.1",
-      {},
-    ]],
+    [
+      "10.0.0.0/8",
+      ["10.0.0.0", "10.255.255.255", "::ffff:10.1.1.1"],
+      ["11.0.0.0", "9.255.255.255", "::10.0.0.1", {}],
+    ],
     ["10.1.2.3/8", ["10.200.0.1"], ["11.1.2.3"]],
     ["10.0.0.4/30", ["10.0.0.4", "10.0.0.7"], ["10.0.0.3", "10.0.0.8"]],
     ["10.0.0.4/32", ["10.0.0.4"], ["10.0.0.5"]],
@@ -159,10 +159,11 @@ describe("RedirectRules.evaluate", () => {
     ["purpose:controller", [{ purpose: "controller" }], [{ purpose: "coordinator" }]],
     ["*", [{}, "010.0.0.1", "", { nodeId: null }], []],
     [".svc & a*.**", ["a.svc", "ab.c.svc"], ["b.svc", "a.local"]],
-    [".svc & node:1 & purpose:broker", ["a.svc"], [{ host: "a.svc", nodeId: 2 }, {
-      host: "a.svc",
-      purpose: "controller",
-    }, {}]],
+    [
+      ".svc & node:1 & purpose:broker",
+      ["a.svc"],
+      [{ host: "a.svc", nodeId: 2 }, { host: "a.svc", purpose: "controller" }, {}],
+    ],
     ["stage:address", [], [{}]],
   ];
   for (const [selector, matching, others] of selectors) {
@@ -209,10 +210,11 @@ describe("RedirectRules.evaluate", () => {
     const tls = { serverName: "gw.example.com", verifyName: "gw.example.com" };
     expect(evaluate("* => a:{port} | :+1 | {host} tls=gw.example.com").decision).toEqual({
       type: "candidates",
-      candidates: [{ host: "a", port: 9092, tls }, { port: 9093, tls }, {
-        host: "b1.internal",
-        tls,
-      }],
+      candidates: [
+        { host: "a", port: 9092, tls },
+        { port: 9093, tls },
+        { host: "b1.internal", tls },
+      ],
     });
   });
 

@@ -227,9 +227,7 @@ describe("a share consumer", () => {
 
   scenario("rejects invalid arguments", async (site) => {
     // deno-lint-ignore no-explicit-any
-    const invalid: any[] = [{ topics: [] }, { groupId: undefined }, {
-      autoOffsetReset: "none",
-    }];
+    const invalid: any[] = [{ topics: [] }, { groupId: undefined }, { autoOffsetReset: "none" }];
     for (const options of invalid) {
       expect(await site.connectShareConsumer(options).catch((e) => e)).toBeInstanceOf(OptionsError);
     }
@@ -289,11 +287,10 @@ describe("a share consumer", () => {
         const response = structuredClone(next(request)!);
         const fetched = response?.responses[0]?.partitions[0];
         if (!fetched?.acquiredRecords.length) return response;
-        const acquiredRecords = [{ firstOffset: 2n, lastOffset: 3n, deliveryCount: 1 }, {
-          firstOffset: 0n,
-          lastOffset: 2n,
-          deliveryCount: 1,
-        }];
+        const acquiredRecords = [
+          { firstOffset: 2n, lastOffset: 3n, deliveryCount: 1 },
+          { firstOffset: 0n, lastOffset: 2n, deliveryCount: 1 },
+        ];
         Object.assign(fetched, { acquiredRecords });
         return response;
       });

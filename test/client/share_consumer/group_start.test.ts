@@ -107,26 +107,29 @@ describe("a new share group", () => {
         expect([worker.offsets(0), worker.offsets(1)]).toEqual([[], [0]]);
         expect(worker.consumer.status().error!.message)
           .toContain(`node ${site.cluster.findLeader("orders", 0)} does not show the config`);
-      expect(worker.requests(READ).length).toBeLessThan(60);
+        expect(worker.requests(READ).length).toBeLessThan(60);
         catchUp();
         await site.untilEqual(() => `${worker.offsets()}`, "0,1");
       },
     );
   }
 
-  scenario("gets them from the next leader if the first leaves before it shows the config", async (site) => {
-    const leaderId = site.cluster.findLeader("orders", 0);
-    site.cluster.setCoordinator("g", leaderId % 3 + 1);
-    await configure(site);
-    site.cluster.freeze(leaderId);
-    const worker = await start(site, { bootstrapServers: `broker-${leaderId % 3 + 1}:9092` });
-    site.moveLeader();
-    site.on(MetadataServer, (request, next) => {
-      const response = next(request)!;
-      return { ...response, brokers: response.brokers.filter((it) => it.nodeId !== leaderId) };
-    });
-    await site.untilEqual(() => `${worker.offsets()}`, "0,1");
-  });
+  scenario(
+    "gets them from the next leader if the first leaves before it shows the config",
+    async (site) => {
+      const leaderId = site.cluster.findLeader("orders", 0);
+      site.cluster.setCoordinator("g", leaderId % 3 + 1);
+      await configure(site);
+      site.cluster.freeze(leaderId);
+      const worker = await start(site, { bootstrapServers: `broker-${leaderId % 3 + 1}:9092` });
+      site.moveLeader();
+      site.on(MetadataServer, (request, next) => {
+        const response = next(request)!;
+        return { ...response, brokers: response.brokers.filter((it) => it.nodeId !== leaderId) };
+      });
+      await site.untilEqual(() => `${worker.offsets()}`, "0,1");
+    },
+  );
 
   scenario("keeps a config that the first broker it asks does not show yet", async (site) => {
     await configure(site, { [RESET]: "latest" });

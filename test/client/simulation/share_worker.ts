@@ -314,9 +314,11 @@ class Worker {
       if (loop === "forEach") await consumer.forEach(handle, { concurrency });
       else if (loop === "forEachBatch") {
         await consumer.forEachBatch(handle, { ...options, concurrency });
-      } else {for await (const item of options ? consumer.batches(options) : consumer) {
+      } else {
+        for await (const item of options ? consumer.batches(options) : consumer) {
           await handle(item);
-        }}
+        }
+      }
     } catch (error) {
       if (error instanceof ApplicationError) {
         world.note("shareHandlerThrew");

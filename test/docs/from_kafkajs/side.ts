@@ -95,9 +95,11 @@ export class Side {
     const topics = [{ name, partitionIndexes: [...topic!.partitions.keys()] }];
     const response = await eventually(async () =>
       library.throwOnError(
-        await admin.call(OffsetFetch, { groupId, topics, requireStable: true }, {
-          route: { coordinator: "group", key: groupId },
-        }),
+        await admin.call(
+          OffsetFetch,
+          { groupId, topics, requireStable: true },
+          { route: { coordinator: "group", key: groupId } },
+        ),
       )
     );
     return [...response.topics[0]!.partitions]

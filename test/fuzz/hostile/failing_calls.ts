@@ -130,10 +130,15 @@ function* invalidMessages(plan: Plan, valid: Message): Iterable<[path: string, m
     }
     if (f.struct) yield* invalidStructs(f, valid);
   }
-  const invalidTags = [SECRET, [SECRET], [{ tag: SECRET, data: BYTES }], [{
-    tag: 1e9,
-    data: SECRET,
-  }]];
+  const invalidTags = [
+    SECRET,
+    [SECRET],
+    [{ tag: SECRET, data: BYTES }],
+    [{
+      tag: 1e9,
+      data: SECRET,
+    }],
+  ];
   const duplicateTags = [{ tag: 1e9, data: BYTES }, { tag: 1e9, data: BYTES }];
   for (const unknownTaggedFields of [...invalidTags, duplicateTags]) {
     yield ["unknownTaggedFields", { ...valid, unknownTaggedFields }];

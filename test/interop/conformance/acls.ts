@@ -194,10 +194,11 @@ async function callEveryApi(
       validateOnly: true,
     });
     for (
-      const [resourceType, resourceName] of [[ConfigResourceType.TOPIC, name], [
-        ConfigResourceType.GROUP,
-        groupId,
-      ], [ConfigResourceType.BROKER, ""]] as const
+      const [resourceType, resourceName] of [
+        [ConfigResourceType.TOPIC, name],
+        [ConfigResourceType.GROUP, groupId],
+        [ConfigResourceType.BROKER, ""],
+      ] as const
     ) {
       const resource = { resourceType, resourceName, configurationKeys: ["none"], configs: [] };
       await call(DescribeConfigs, { resources: [resource] });
@@ -332,9 +333,12 @@ export const aclScenarios: Scenarios = {
     const admin = side.user("admin");
     const create = (acl: Acl) => admin.call(CreateAcls, { creations: [toCreation(acl)] });
     for (
-      const acl of [{ resourceType: CLUSTER, resourceName: "other" }, { resourceName: "" }, {
-        principal: "alice",
-      }, { host: "" }]
+      const acl of [
+        { resourceType: CLUSTER, resourceName: "other" },
+        { resourceName: "" },
+        { principal: "alice" },
+        { host: "" },
+      ]
     ) {
       await side.fails("INVALID_REQUEST", create(acl));
     }
@@ -363,10 +367,10 @@ export const aclScenarios: Scenarios = {
     const allowed: Acl[][] = [
       [{ resourceName: "other" }],
       [{ resourceName: name }],
-      [{ ...prefixed, operation: ALTER }, {
-        principal: "User:*",
-        operation: AclOperation.ALTER_CONFIGS,
-      }],
+      [
+        { ...prefixed, operation: ALTER },
+        { principal: "User:*", operation: AclOperation.ALTER_CONFIGS },
+      ],
       [{ host: "127.0.0.1" }],
       [{ host: "127.0.0.9/8" }],
       [{ operation: ALL }, { ...prefixed, operation: WRITE, permissionType: DENY }],

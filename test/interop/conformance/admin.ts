@@ -16,10 +16,10 @@ export const adminScenarios: Scenarios = {
   async "describes log directories in every version"(side) {
     const topic = await Topic.create(side, 2);
     await topic.produce(createBatch(3));
-    const topics = [{ topic: topic.name, partitions: [0, 1, 2] }, {
-      topic: "unknown",
-      partitions: [0],
-    }];
+    const topics = [
+      { topic: topic.name, partitions: [0, 1, 2] },
+      { topic: "unknown", partitions: [0] },
+    ];
     for (const version of listVersions(DescribeLogDirs)) {
       await side.call(DescribeLogDirs, { topics }, version);
     }
@@ -81,10 +81,10 @@ export const adminScenarios: Scenarios = {
       side.call(DescribeTopicPartitions, { topics: [{ name: "unknown" }, { name: "not valid" }] }),
     );
     for (
-      const cursor of [{ topicName: "other", partitionIndex: 0 }, {
-        topicName: a.name,
-        partitionIndex: -1,
-      }]
+      const cursor of [
+        { topicName: "other", partitionIndex: 0 },
+        { topicName: a.name, partitionIndex: -1 },
+      ]
     ) {
       await side.fails("INVALID_REQUEST", side.call(DescribeTopicPartitions, { topics, cursor }));
     }

@@ -68,9 +68,15 @@ export const replicaScenarios: Scenarios = {
     for (const version of listVersions(AlterPartitionReassignments)) {
       const { reassign, waitFor } = await createPartition(side, [1], `v${version}`);
       for (
-        const [leaderId, replicas] of [[1, [2, 1]], [3, [3, 2]], [3, [2, 3]], [2, [2]], [2, [
-          2,
-        ]]] as const
+        const [leaderId, replicas] of [
+          [1, [2, 1]],
+          [3, [3, 2]],
+          [3, [2, 3]],
+          [2, [2]],
+          [2, [
+            2,
+          ]],
+        ] as const
       ) {
         await reassign([...replicas], {}, version);
         await waitFor(leaderId, [...replicas]);

@@ -207,10 +207,10 @@ export const topicConfigScenarios: Scenarios = {
 /** Creates a topic whose partition has the replicas 1 and 2, and returns it for each broker. */
 async function createReplicated(side: Side, minIsr: number): Promise<Topic[]> {
   const name = side.name("topic");
-  const configs = [{ name: "retention.ms", value: "-1" }, {
-    name: "min.insync.replicas",
-    value: `${minIsr}`,
-  }];
+  const configs = [
+    { name: "retention.ms", value: "-1" },
+    { name: "min.insync.replicas", value: `${minIsr}` },
+  ];
   const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
   const topics = [{ name, numPartitions: -1, replicationFactor: -1, assignments, configs }];
   const { topicId } = (await side.call(CreateTopics, { topics })).topics[0]!;

@@ -55,10 +55,13 @@ export const topicScenarios: Scenarios = {
     const [byName, byId] = [{ name, topicId: ZERO_UUID }, { name: null, topicId }];
     const neither = { name: null, topicId: ZERO_UUID };
     for (
-      const topics of [[{ name, topicId }], [neither], [byName, byName], [byId, byId], [
-        byId,
-        byName,
-      ]]
+      const topics of [
+        [{ name, topicId }],
+        [neither],
+        [byName, byName],
+        [byId, byId],
+        [byId, byName],
+      ]
     ) {
       await side.fails("INVALID_REQUEST", side.call(DeleteTopics, { topics, timeoutMs: 30_000 }));
     }

@@ -211,11 +211,10 @@ export const CERTIFICATES: Scenarios = {
     [issue(root, { keys: generateKeyPairSync("rsa", { modulusLength: 1_024 }) })],
     /^TLS_IDENTITY.*EE_CERTIFICATE_KEY_TOO_WEAK.* 2,048 bits/,
     {
-      differences: [{ on: "Bun", outcome: CONNECTED, reason: WEAK }, {
-        on: "Deno",
-        outcome: UNTRUSTED,
-        reason: WEAK,
-      }],
+      differences: [
+        { on: "Bun", outcome: CONNECTED, reason: WEAK },
+        { on: "Deno", outcome: UNTRUSTED, reason: WEAK },
+      ],
     },
   ),
   "rejects an authority that only the runtime trusts": meet([honest], NEEDS_ROOT, {
@@ -393,18 +392,21 @@ const signingBroker = issue(top, {
 export const TRUST_STORES: Scenarios = {
   "has the root": trust([top], [broker, middle], CONNECTED),
   "has the root, which the broker sends too": trust([top], [broker, middle, top], CONNECTED),
-  "has the root among others": trust([issueAuthority(null, "Müller"), top, namesake], [
-    broker,
-    middle,
-  ], CONNECTED),
+  "has the root among others": trust(
+    [issueAuthority(null, "Müller"), top, namesake],
+    [broker, middle],
+    CONNECTED,
+  ),
   "has the root of a chain in disorder": trust([top], [broker, top, stranger, middle], CONNECTED),
   "has the intermediate that the broker omits": trust([top, middle], [broker], CONNECTED),
   "lacks the intermediate that the broker omits": trust([top], [broker], NEEDS_ROOT),
   "has only the intermediate": trust([middle], [broker], CONNECTED),
   "has only the intermediate of a full chain": trust([middle], [broker, middle, top], CONNECTED),
-  "has the intermediate and a namesake of its root": trust([rootWith(createKeys()), middle], [
-    broker,
-  ], CONNECTED),
+  "has the intermediate and a namesake of its root": trust(
+    [rootWith(createKeys()), middle],
+    [broker],
+    CONNECTED,
+  ),
   "has the intermediate and a root for other hosts": trust(
     [middle, topForOtherHost],
     [broker, middle],
@@ -418,11 +420,11 @@ export const TRUST_STORES: Scenarios = {
     JAVA_TRUSTS_MORE,
     DENO_IGNORES_DATES,
   ),
-  "has only another intermediate of the root": trust([issueAuthority(top, "sibling")], [
-    broker,
-    middle,
-    top,
-  ], NEEDS_ROOT),
+  "has only another intermediate of the root": trust(
+    [issueAuthority(top, "sibling")],
+    [broker, middle, top],
+    NEEDS_ROOT,
+  ),
   "has only the broker's certificate": trustItself(broker, CONNECTED, DENO_NEEDS_ISSUER),
   "has only the broker's certificate of a full chain": trust(
     [broker],
@@ -454,9 +456,11 @@ export const TRUST_STORES: Scenarios = {
     DENO_NEEDS_VERSION_3,
   ),
   "has a version 1 root": trustIssuer(issueAuthority(null, "old", { version: 1 }), CONNECTED),
-  "has a root without the key ID that the broker names": trust([top], [
-    issue(top, { extensions: [LOCALHOST, Extension.issuerKeyId] }),
-  ], CONNECTED),
+  "has a root without the key ID that the broker names": trust(
+    [top],
+    [issue(top, { extensions: [LOCALHOST, Extension.issuerKeyId] })],
+    CONNECTED,
+  ),
   "has an issuer that is another broker": trustIssuer(
     issue(null, { name: "other.test" }),
     UNTRUSTED,
@@ -483,23 +487,24 @@ export const TRUST_STORES: Scenarios = {
     JAVA_TRUSTS_MORE,
     DENO_IGNORES_DATES,
   ),
-  "has the authority that has cross-signed the root": trust([stranger], [
-    broker,
-    middle,
-    reissueTop(stranger),
-  ], CONNECTED),
+  "has the authority that has cross-signed the root": trust(
+    [stranger],
+    [broker, middle, reissueTop(stranger)],
+    CONNECTED,
+  ),
   "has two authorities that have signed each other": {
-    ...trust([reissueTop(stranger), issueAuthority(top, "stranger", { keys: stranger.keys })], [
-      broker,
-      middle,
-    ], CONNECTED),
+    ...trust(
+      [reissueTop(stranger), issueAuthority(top, "stranger", { keys: stranger.keys })],
+      [broker, middle],
+      CONNECTED,
+    ),
     on: ["Node", "Java"], // Deno hangs, as the reference says.
   },
-  "has a root whose cross-signed copy has expired": trust([top], [
-    broker,
-    middle,
-    reissueTop(stranger, EXPIRED),
-  ], CONNECTED),
+  "has a root whose cross-signed copy has expired": trust(
+    [top],
+    [broker, middle, reissueTop(stranger, EXPIRED)],
+    CONNECTED,
+  ),
   "has the root of an intermediate with name constraints": trust(
     [top],
     under(constrained),

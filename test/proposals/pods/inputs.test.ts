@@ -12,16 +12,17 @@ it("the pod functions do not modify their inputs", () => {
   const rules = pods.canaryRules({ interval: 2 });
   const partition = { partition: 1, replicas: [0, 1], isr: [1], leader: 1, logDirs: ["/a", "/b"] };
   const { brokers, topics, members } = deepFreeze({
-    brokers: [{ id: 3, pod: "canary-broker" }, { id: 1, pod: "main" }, { id: 2 }, {
-      id: 0,
-      pod: "main",
-    }],
+    brokers: [
+      { id: 3, pod: "canary-broker" },
+      { id: 1, pod: "main" },
+      { id: 2 },
+      { id: 0, pod: "main" },
+    ],
     topics: [{ name: "t", partitions: [partition] }],
-    members: [{
-      memberId: "b",
-      topics: ["u", "t"],
-      ownedPartitions: [{ topic: "t", partitions: [2, 0] }],
-    }, { memberId: "a", topics: ["t"] }],
+    members: [
+      { memberId: "b", topics: ["u", "t"], ownedPartitions: [{ topic: "t", partitions: [2, 0] }] },
+      { memberId: "a", topics: ["t"] },
+    ],
   });
   const response = { responder: 1, nowMs: 0, brokers };
   expect(() => {

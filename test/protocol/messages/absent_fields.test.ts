@@ -97,9 +97,12 @@ const DROPPED: readonly FieldCase[] = [
   fieldCase("MetadataResponse", ["topics", 0, "partitions", 0, "offlineReplicas"], [1], upTo(4)),
   fieldCase("MetadataResponse", ["errorCode"], 41, upTo(12)),
   fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "configSource"], 5, [0]),
-  fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "synonyms"], [
-    { name: "k", value: "v", source: 5 },
-  ], [0]),
+  fieldCase(
+    "DescribeConfigsResponse",
+    ["results", 0, "configs", 0, "synonyms"],
+    [{ name: "k", value: "v", source: 5 }],
+    [0],
+  ),
   fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "configType"], 2, upTo(2)),
   fieldCase("DescribeConfigsResponse", ["results", 0, "configs", 0, "documentation"], "d", upTo(2)),
 ];

@@ -23,10 +23,10 @@ const VERSIONS = allMessageVersions();
 
 describe("every version of every message", () => {
   for (
-    const [size, create] of [["minimal", createMinimalMessage], [
-      "full",
-      createFullMessage,
-    ]] as const
+    const [size, create] of [
+      ["minimal", createMinimalMessage],
+      ["full", createFullMessage],
+    ] as const
   ) {
     it(`round-trips a ${size} message`, () => {
       expect(checkAll(({ codec, version, plan }) => {

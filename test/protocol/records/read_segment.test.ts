@@ -101,10 +101,10 @@ describe("readSegment() with the records option", () => {
     damaged[damaged.length - 1]! ^= 1;
     expect(await kinds(log, { records: "batches" })).toEqual(["1 batch", "2 batch"]);
     const events = batchesIn(await readEvents(damaged, { records: "batches" }));
-    expect(events.map(({ crcValid, issues }) => [crcValid, issues.length])).toEqual([[true, 0], [
-      false,
-      1,
-    ]]);
+    expect(events.map(({ crcValid, issues }) => [crcValid, issues.length])).toEqual([
+      [true, 0],
+      [false, 1],
+    ]);
   });
   it("does not decompress when it reads only batch headers", async () => {
     const records = [{ timestamp: 0n, value: new Uint8Array(100) }];

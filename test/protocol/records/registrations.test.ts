@@ -119,11 +119,10 @@ describe("replayRegistrations() with pods", () => {
   });
   it("returns the pod from the reference segment and snapshot", async () => {
     for (
-      const ids of [["leaderChange", "twoRecords"], [
-        "snapshotHeader",
-        "snapshotData",
-        "snapshotFooter",
-      ]] as const
+      const ids of [
+        ["leaderChange", "twoRecords"],
+        ["snapshotHeader", "snapshotData", "snapshotFooter"],
+      ] as const
     ) {
       const log = Uint8Array.from(ids.flatMap((id) => [...referenceBatches[id]]));
       const [broker] = await readRegistrations(log);

@@ -86,12 +86,15 @@ describe("encodeKitchen()", () => {
     const texts = ["a", "abc", "x".repeat(200), "é"];
     const lists = [[], [1], [1, 2, 3, 4, 5, 6, 7]];
     for (let i = 0; i < 200; i++) {
-      const message = Object.defineProperties({ ...good }, {
-        s: changing(texts),
-        aI: changing(lists),
-        b: changing([new Uint8Array(0), new Uint8Array(300)]),
-        nSt: changing([null, { y: 1 }]),
-      });
+      const message = Object.defineProperties(
+        { ...good },
+        {
+          s: changing(texts),
+          aI: changing(lists),
+          b: changing([new Uint8Array(0), new Uint8Array(300)]),
+          nSt: changing([null, { y: 1 }]),
+        },
+      );
       const bytes = encodeKitchen(message, 1);
       const { s, aI } = decodeKitchen(bytes, 1);
       expect(texts).toContain(s);

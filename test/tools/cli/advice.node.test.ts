@@ -167,9 +167,13 @@ describe("a command in a diagnosis", () => {
     scenario.connect(0, address).metadata(1, { ...ONE, brokers: { 1: "127.0.0.1:1" } });
     scenario.addRefusedAttempt(2, "127.0.0.1:1");
     let printed = "";
-    const result = runCli(await readCommand(scenario.toFile()), {}, {
-      writeOutput: (bytes) => Promise.resolve(void (printed += new TextDecoder().decode(bytes))),
-    });
+    const result = runCli(
+      await readCommand(scenario.toFile()),
+      {},
+      {
+        writeOutput: (bytes) => Promise.resolve(void (printed += new TextDecoder().decode(bytes))),
+      },
+    );
     await eventually(() => expect(printed).toMatch(/:\d+\n/));
     const producer = await connectProducer({ bootstrapServers: printed.trim() });
     expect(await producer.send({ topic: "orders", value: utf8("a") })).toMatchObject({

@@ -15,13 +15,17 @@ function writeConfig(text: string): string {
 /** Runs a command that cannot connect, and returns the addresses that it has tried. */
 async function run(args: string[], variables: Record<string, string>) {
   const dialled = new Set<string>();
-  const { status, err } = await runCli(args, {}, {
-    getVariable: (name) => variables[name],
-    dialer({ host, port }) {
-      dialled.add(`${host}:${port}`);
-      return Promise.reject({ code: "ECONNREFUSED" });
+  const { status, err } = await runCli(
+    args,
+    {},
+    {
+      getVariable: (name) => variables[name],
+      dialer({ host, port }) {
+        dialled.add(`${host}:${port}`);
+        return Promise.reject({ code: "ECONNREFUSED" });
+      },
     },
-  });
+  );
   return { status, err, dialled: [...dialled].sort().join() };
 }
 
@@ -156,9 +160,11 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
         "group.instance.id=billing-1\ntransactional.id=billing-1",
     );
     const run = (line: string) =>
-      runCli(line.split(" "), { "-": new TextEncoder().encode("a") }, {
-        getVariable: (name) => name === "KAFKA_COMMAND_CONFIG" ? file : undefined,
-      });
+      runCli(
+        line.split(" "),
+        { "-": new TextEncoder().encode("a") },
+        { getVariable: (name) => name === "KAFKA_COMMAND_CONFIG" ? file : undefined },
+      );
     expect(await run("produce -t orders")).toMatchObject({ status: 0 });
     expect(await run("consume -t orders --from-beginning --max-messages 1"))
       .toMatchObject({ status: 0, out: "a\n" });

@@ -95,9 +95,11 @@ const custom = await load({
   },
   "pin.json": { message: "ExpireDelegationTokenRequest", fields: [tagged("Pin", "2+")] },
   "more_secrets.json": {
-    secrets: [{ path: "KeyRecord.Key" }, { path: "ExpireDelegationTokenRequest.Pin" }, {
-      path: "OffsetDeleteRequest.GroupId",
-    }],
+    secrets: [
+      { path: "KeyRecord.Key" },
+      { path: "ExpireDelegationTokenRequest.Pin" },
+      { path: "OffsetDeleteRequest.GroupId" },
+    ],
   },
 });
 
@@ -240,10 +242,12 @@ describe("generated code in a registry", () => {
 
 describe("generated code in captures", () => {
   it("names a new API, prints its fields and masks its secrets", async () => {
-    const { frames, text, ndjson, raw } = await capture("Lease", 0, { resource: "printer" }, {
-      errorCode: 0,
-      token: "hunter2",
-    });
+    const { frames, text, ndjson, raw } = await capture(
+      "Lease",
+      0,
+      { resource: "printer" },
+      { errorCode: 0, token: "hunter2" },
+    );
     expect(frames).toMatchObject([
       { apiName: "Lease", header: { headerVersion: 2 }, message: { resource: "printer" } },
       { apiName: "Lease", header: { headerVersion: 1 }, message: { token: "«7 bytes»" } },

@@ -142,12 +142,16 @@ describe("CLI progress line", () => {
   it("is erased before other text is written to the same terminal", async () => {
     const screen: string[] = [];
     let ms = 0;
-    await runCli(NDJSON, { a: (await readExample()).subarray(0, 40_000) }, {
-      isTerminal: { output: true, error: true },
-      nowMs: () => ms += 2_000,
-      writeError: (text) => void screen.push(text),
-      writeOutput: (bytes) => Promise.resolve(void screen.push(new TextDecoder().decode(bytes))),
-    });
+    await runCli(
+      NDJSON,
+      { a: (await readExample()).subarray(0, 40_000) },
+      {
+        isTerminal: { output: true, error: true },
+        nowMs: () => ms += 2_000,
+        writeError: (text) => void screen.push(text),
+        writeOutput: (bytes) => Promise.resolve(void screen.push(new TextDecoder().decode(bytes))),
+      },
+    );
     const successors = screen.flatMap((text, i) => text.includes(" MB, ") ? [screen[i + 1]] : []);
     expect(successors.length).toBeGreaterThan(0);
     expect(successors.filter((text) => !text?.startsWith(ERASE))).toEqual([]);

@@ -289,10 +289,10 @@ describe("the list of groups", () => {
   }, { ...UNREPLICATED, ...OPEN_BY_DEFAULT });
 
   for (
-    const [groupProtocol, api] of [["classic", "DescribeGroups"], [
-      "consumer",
-      "ConsumerGroupDescribe",
-    ]] as const
+    const [groupProtocol, api] of [
+      ["classic", "DescribeGroups"],
+      ["consumer", "ConsumerGroupDescribe"],
+    ] as const
   ) {
     scenario(`has no total for a ${groupProtocol} group if ${api} fails`, async (site) => {
       await fill(site);

@@ -16,10 +16,11 @@ function setUp(options: FakeClusterOptions = {}) {
     ...options,
   });
   const run = (line: string, variables: Record<string, string> = {}) =>
-    runCli(["pods", ...line.split(" ")], { log: metadataLog(registerBroker(1, "logged", "r1")) }, {
-      dialer: memoryDial(cluster.brokers),
-      getVariable: (name) => variables[name],
-    });
+    runCli(
+      ["pods", ...line.split(" ")],
+      { log: metadataLog(registerBroker(1, "logged", "r1")) },
+      { dialer: memoryDial(cluster.brokers), getVariable: (name) => variables[name] },
+    );
   return { cluster, run };
 }
 

@@ -91,18 +91,18 @@ describe("kafka-wire pods with the registrations in a capture", () => {
 
   it("says if the cluster later reports no pod, and prefers one that it does report", async () => {
     const scenario = new Scenario();
-    const brokers = [{ nodeId: 1, host: "a", port: 1 }, {
-      nodeId: 2,
-      host: "b",
-      port: 1,
-      pod: "red",
-    }];
+    const brokers = [
+      { nodeId: 1, host: "a", port: 1 },
+      { nodeId: 2, host: "b", port: 1, pod: "red" },
+    ];
     register(scenario, 1);
-    register(scenario, 2).call(3, "Metadata", 12, { topics: [] }, {
-      clusterId: "c",
-      brokers,
-      topics: [],
-    });
+    register(scenario, 2).call(
+      3,
+      "Metadata",
+      12,
+      { topics: [] },
+      { clusterId: "c", brokers, topics: [] },
+    );
     expect(await runPods(scenario)).toMatch(/^blue +1 .*^red +2 .*later reported none: 1\./ms);
   });
 });

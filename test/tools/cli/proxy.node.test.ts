@@ -342,10 +342,10 @@ describe("kafka-wire proxy --pod", () => {
   });
 
   for (
-    const [pod, problem] of [["red=9", "has no broker 9"], [
-      "red=1",
-      "reports the pod blue, not red",
-    ]]
+    const [pod, problem] of [
+      ["red=9", "has no broker 9"],
+      ["red=1", "reports the pod blue, not red"],
+    ]
   ) {
     it(`rejects ${pod}`, async () => {
       const { bootstrapServers } = await startKafka({ brokers: [{ pod: "blue" }] });

@@ -61,10 +61,12 @@ describe("kafka-wire decode --keylog", () => {
     const { capture, keyLog } = await readTlsRecording("tls13-node.pcap");
     const files = { a: capture, keys: utf8(keyLog) };
     for (
-      const args of [["--keylog", "a", "keys"], ["--keylog", keyLog, "a"], ["a", "keys"], [
-        "keys",
-        "keys",
-      ]]
+      const args of [
+        ["--keylog", "a", "keys"],
+        ["--keylog", keyLog, "a"],
+        ["a", "keys"],
+        ["keys", "keys"],
+      ]
     ) {
       const { out, err } = await runCli(
         ["decode", "--no-redact", "--details", "all", ...args],

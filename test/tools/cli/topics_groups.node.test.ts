@@ -8,11 +8,10 @@ import { runCli, splitLines } from "./run_cli.ts";
 async function setUp() {
   const cluster = await startCluster({
     brokers: 2,
-    topics: [{ name: "orders", partitions: 2 }, {
-      name: "logs",
-      partitions: 2,
-      replicationFactor: 1,
-    }],
+    topics: [
+      { name: "orders", partitions: 2 },
+      { name: "logs", partitions: 2, replicationFactor: 1 },
+    ],
     defaultConfigs: { "group.initial.rebalance.delay.ms": "0" },
   });
   onTestFinished(() => cluster.close());

@@ -27,10 +27,11 @@ export class Fixture {
     fixture.tunnel = await startTunnel({
       listen: { host: "127.0.0.1", port: 0 },
       origins: [ORIGIN],
-      brokers: [{ host: "127.0.0.1", port }, { host: "localhost", port: 1 }, {
-        host: "::1",
-        port: 1,
-      }],
+      brokers: [
+        { host: "127.0.0.1", port },
+        { host: "localhost", port: 1 },
+        { host: "::1", port: 1 },
+      ],
       log: (line) => lines.push(line),
     });
     await test(fixture).finally(() => fixture.tunnel.close()).finally(() => server.close());

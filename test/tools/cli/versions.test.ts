@@ -27,13 +27,12 @@ const requests = concat(
     { acks: 1, timeoutMs: 1, topicData: [] },
     0,
   ),
-  encodeRequestFrame(Fetch, { ...etl, correlationId: 3 }, {
-    replicaId: -1,
-    maxWaitMs: 1,
-    minBytes: 1,
-    maxBytes: 1,
-    topics: [],
-  }, 3),
+  encodeRequestFrame(
+    Fetch,
+    { ...etl, correlationId: 3 },
+    { replicaId: -1, maxWaitMs: 1, minBytes: 1, maxBytes: 1, topics: [] },
+    3,
+  ),
   encodeRequestFrame(Metadata, { ...etl, correlationId: 4 }, { topics: [] }, 12),
 );
 const responses = encodeResponseFrame(

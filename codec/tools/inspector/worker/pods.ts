@@ -52,10 +52,10 @@ export async function readPodsReport(
       skipDamage(readUntilStopped(events), (problem) => notes.push(`${INCOMPLETE}\n${problem}.`)),
       (_, text) => notes.push(`${text}.`),
     );
-    return formatClusters([{ clusterId: null, brokers, topics }], [
-      ...notes.slice(0, MAX_NOTES),
-      ...formatOmitted(notes.length - MAX_NOTES, "warning"),
-    ]);
+    return formatClusters(
+      [{ clusterId: null, brokers, topics }],
+      [...notes.slice(0, MAX_NOTES), ...formatOmitted(notes.length - MAX_NOTES, "warning")],
+    );
   }
   const collector = new ClusterCollector();
   const scanOptions = { ...options, decode: describesCluster, keepRaw: "never" } as const;

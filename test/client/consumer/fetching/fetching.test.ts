@@ -450,11 +450,12 @@ describe("fetching", () => {
 });
 
 describe("a position that is no longer in the log", () => {
-  const resets = [["earliest", 3, 8], ["earliest", 11, 8], ["latest", 7, 8], [
-    "latest",
-    11,
-    10,
-  ]] as const;
+  const resets = [
+    ["earliest", 3, 8],
+    ["earliest", 11, 8],
+    ["latest", 7, 8],
+    ["latest", 11, 10],
+  ] as const;
   for (const [autoOffsetReset, from, to] of resets) {
     scenario(`moves from ${from} to ${to} with "${autoOffsetReset}", with an event`, async (t) => {
       t.append(10);

@@ -479,11 +479,11 @@ describe("A partition that has stopped at a limit", () => {
   }
 
   for (
-    const [count, bytes, state] of [[10, 1, "running"], [5_010, 1, "stalled"], [
-      10,
-      2_000,
-      "stalled",
-    ]] as const
+    const [count, bytes, state] of [
+      [10, 1, "running"],
+      [5_010, 1, "stalled"],
+      [10, 2_000, "stalled"],
+    ] as const
   ) {
     test(`in order is ${state} behind a retry and ${count} records of ${bytes} bytes`, async (t) => {
       for (const _ of range(0, 10)) {

@@ -16,10 +16,10 @@ describe("commitOffsets", () => {
     t.append(5);
     const reader = await join(t);
     await t.untilEqual(() => reader.records.length, 5);
-    await reader.consumer.commitOffsets([{ ...P0, offset: 3n, metadata: "é" }, {
-      ...P1,
-      offset: 9n,
-    }]);
+    await reader.consumer.commitOffsets([
+      { ...P0, offset: 3n, metadata: "é" },
+      { ...P1, offset: 9n },
+    ]);
     expect(t.cluster.offsets.list("g")).toMatchObject([
       { ...P0, offset: 3n, metadata: "é", leaderEpoch: 0 },
       { ...P1, offset: 9n, metadata: "", leaderEpoch: -1 },

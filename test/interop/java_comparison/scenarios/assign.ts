@@ -238,14 +238,17 @@ const ALONE: readonly Scenario[] = [
   {
     name: "a denied group",
     isDeep: true,
-    steps: [{ do: "deny", resource: "GROUP" }, {
-      ...assign(LOGIN),
-      differs: {
-        row: "With `partitions` and a `groupId`, connecting",
-        java: "ok",
-        ours: "error GROUP_AUTHORIZATION_FAILED",
+    steps: [
+      { do: "deny", resource: "GROUP" },
+      {
+        ...assign(LOGIN),
+        differs: {
+          row: "With `partitions` and a `groupId`, connecting",
+          java: "ok",
+          ours: "error GROUP_AUTHORIZATION_FAILED",
+        },
       },
-    }],
+    ],
   },
   {
     name: "a group.instance.id",

@@ -374,15 +374,18 @@ const SUBSCRIPTIONS: readonly Scenario[] = [
   {
     name: "a denied topic",
     records: [1],
-    steps: [{ do: "deny", resource: "TOPIC" }, {
-      do: "openConsumer",
-      properties: LOGIN,
-      differs: {
-        row: "Connecting fails if a topic",
-        java: "ok",
-        ours: "error TOPIC_AUTHORIZATION_FAILED",
+    steps: [
+      { do: "deny", resource: "TOPIC" },
+      {
+        do: "openConsumer",
+        properties: LOGIN,
+        differs: {
+          row: "Connecting fails if a topic",
+          java: "ok",
+          ours: "error TOPIC_AUTHORIZATION_FAILED",
+        },
       },
-    }],
+    ],
   },
   {
     name: "a topic that is denied later",

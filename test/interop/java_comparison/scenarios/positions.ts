@@ -115,24 +115,34 @@ const SEEKS: readonly Scenario[] = [
   {
     name: "a seek into a batch that has failed",
     records: [6],
-    steps: [...join(BATCHES), { do: "take" }, { do: "fail" }, { do: "seek", to: 2 }, {
-      do: "read",
-    }],
+    steps: [
+      ...join(BATCHES),
+      { do: "take" },
+      { do: "fail" },
+      { do: "seek", to: 2 },
+      { do: "read" },
+    ],
   },
   {
     name: "reading on after an exception, without a seek",
     records: [3],
-    steps: [...join(), { do: "take" }, { do: "fail" }, {
-      do: "position",
-      differs: { row: "After an exception, the records in progress", java: "1", ours: "0" },
-    }, {
-      do: "read",
-      differs: {
-        row: "After an exception, the records in progress",
-        java: "orders-0: 1 2",
-        ours: "orders-0: 0 1 2",
+    steps: [
+      ...join(),
+      { do: "take" },
+      { do: "fail" },
+      {
+        do: "position",
+        differs: { row: "After an exception, the records in progress", java: "1", ours: "0" },
       },
-    }],
+      {
+        do: "read",
+        differs: {
+          row: "After an exception, the records in progress",
+          java: "orders-0: 1 2",
+          ours: "orders-0: 0 1 2",
+        },
+      },
+    ],
   },
   {
     name: "the last seek wins",
@@ -520,10 +530,12 @@ const RESETS: readonly Scenario[] = [
       {
         name: `${policy}, with a seek past the end`,
         records: [5],
-        steps: [...seek(9), { do: "read", mayFail: true, differs: PAST_END[policy] }, {
-          do: "seek",
-          to: 4,
-        }, { do: "read" }],
+        steps: [
+          ...seek(9),
+          { do: "read", mayFail: true, differs: PAST_END[policy] },
+          { do: "seek", to: 4 },
+          { do: "read" },
+        ],
       },
     ];
   }),

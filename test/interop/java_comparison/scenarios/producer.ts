@@ -1,9 +1,12 @@
 import { LOGIN, type Properties, type Scenario, START_TIME } from "../steps.ts";
 
 const KEYS = ["", "a", "ab", "abc", "abcd", "order-17", "größe", "🙂", "k".repeat(100)];
-const WITHOUT_IDEMPOTENCE: readonly Properties[] = [{ acks: 1 }, { acks: 0 }, { retries: 0 }, {
-  "enable.idempotence": false,
-}];
+const WITHOUT_IDEMPOTENCE: readonly Properties[] = [
+  { acks: 1 },
+  { acks: 0 },
+  { retries: 0 },
+  { "enable.idempotence": false },
+];
 
 export const PRODUCER_SCENARIOS: readonly Scenario[] = [
   {
