@@ -11,6 +11,19 @@ function contender(...times: number[]): (signal: AbortSignal) => Promise<Sample>
 }
 
 describe("alternateSlices", () => {
+  it("gives every contender a slice before any gets its next", async () => {
+    const order: string[] = [];
+    const slice = (name: string) => async () => {
+      order.push(name);
+      await Promise.resolve();
+      order.push(name);
+      return { cpuMicros: 1, count: 1 };
+    };
+    await alternateSlices(1, 3, new Map([["a", slice("a")], ["b", slice("b")]]));
+    // A slice notes its start and its end, so two that overlap would show as "abab".
+    expect(order.join("")).toMatch(/^(aabb|bbaa){3}$/);
+  });
+
   it("divides the time of a round's slices by their work", async () => {
     const counts = [10, 10, 0, 5, 5, 5];
     const run = () => Promise.resolve({ cpuMicros: 60, count: counts.shift()! });

@@ -80,6 +80,14 @@ function wellFormed(point: number): number {
 }
 
 describe("invalid UTF-8", () => {
+  it("is detected for the lowest byte that is not ASCII, at every position of a short string", () => {
+    for (let length = 1; length <= 10; length++) {
+      for (let at = 0; at < length; at++) {
+        const bytes = utf8.encode("a".repeat(length)).with(at, 0x80);
+        expect(errorReason(() => decoded(bytes))).toMatch(/^invalid-utf8/);
+      }
+    }
+  });
   it("is detected for every truncated 2-, 3- and 4-byte character", () => {
     for (
       const text of [

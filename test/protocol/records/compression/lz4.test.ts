@@ -30,6 +30,9 @@ const CHECKED = fromHex(
   `04224d185440ae 23010000ff${FIRST}d050616d65223a cf3d0e97 81000000${SECOND} c51165d5 00000000e892f5d2`,
 );
 
+/** 200 literals, which put the sequences before them within reach of the decoder's shortcut. */
+const LONG_END = `f0 b9 ${"78".repeat(200)}`;
+
 describeCodec("The built-in lz4", "lz4", compressLz4, decompressLz4);
 
 describe("decompressLz4()", () => {
@@ -75,6 +78,28 @@ describe("decompressLz4()", () => {
     }
     expect(bad).toEqual([]);
   });
+  it("rejects a short match into an earlier block or frame, far from the end of a block", async () => {
+    const first = toBlock("50 6162636465");
+    const second = toBlock(`02 0500 ${LONG_END}`);
+    const dependent = (blocks: string) => frame({ flags: 0x40, blocks });
+    expect(await outcome(open, dependent(first + second))).toBe(copied(5) + "x".repeat(200));
+    expect(await outcome(open, frame({ blocks: first + second }))).toBe("<corrupt>");
+    expect(await outcome(open, concat(dependent(first), dependent(second)))).toBe("<corrupt>");
+  });
+  it("rejects a block that ends within 64 literals", async () => {
+    for (let n = 0; n < 64; n++) {
+      const blocks = toBlock(`f0 31 ${"61".repeat(n)}`);
+      expect(await outcome(open, frame({ blocks })), `${n} literals`).toBe("<corrupt>");
+    }
+  });
+  it("stops at maxBytes anywhere within 64 literals and a match of 64 bytes", async () => {
+    const block = frame({ blocks: toBlock(`ff 31 ${"61".repeat(64)} 4000 2d ${LONG_END}`) });
+    expect(await outcome(open, block)).toBe("a".repeat(128) + "x".repeat(200));
+    for (let maxBytes = 0; maxBytes <= 128; maxBytes++) {
+      const result = await outcome((b) => decompressLz4(b, { maxBytes }), block);
+      expect(result, `${maxBytes} bytes`).toBe("<limit>");
+    }
+  });
   it("checks the declared size against maxBytes before reading a block", async () => {
     const flags = INDEPENDENT | 8;
     const lie = frame({ flags, size: encodeContentSize(101n), blocks: "ffffff7f" });
@@ -109,6 +134,11 @@ function copied(distance: number): string {
   let text = "abcde";
   for (let i = 0; i < 6; i++) text += text[text.length - distance];
   return text;
+}
+
+/** Puts the size of a compressed block before its sequences. */
+function toBlock(sequences: string): string {
+  return `${hex16(fromHex(sequences).length)} 0000 ${sequences}`;
 }
 
 function hex16(x: number): string {

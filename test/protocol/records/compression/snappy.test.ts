@@ -5,6 +5,7 @@ import {
   detectSnappyFraming,
 } from "../../../../codec/protocol/records/compression/snappy.ts";
 import { concat } from "../../../support/bytes.ts";
+import { fromHex } from "../../../support/hex.ts";
 import { sameBytes } from "../../../support/same.ts";
 import { describeCodec } from "./conformance.ts";
 import {
@@ -17,6 +18,9 @@ import {
 import { kafkaBlocks } from "./kafka_blocks.ts";
 
 const open = (block: Uint8Array) => decompressSnappy(block);
+
+/** 200 literals, which put the elements before them within reach of the decoder's shortcut. */
+const LONG_END = `f0 c7 ${"78".repeat(200)}`;
 
 describeCodec("The built-in snappy", "snappy", compressSnappy, decompressSnappy);
 
@@ -38,6 +42,21 @@ describe("decompressSnappy()", () => {
   });
   it("returns bytes or a DecodeError for every single-bit error in a raw block", async () => {
     expect(await findMishandledBitFlips(open, compressSnappy(rows(300)).subarray(20))).toEqual([]);
+  });
+  it("reads each kind of copy far from the end of a block, but not from an earlier chunk", async () => {
+    const earlier = compressSnappy(rows(10));
+    // Five literals and a copy of six bytes. The size of the output is 211.
+    const chunk = (copy: string) => {
+      const raw = fromHex(`d301 10 6162636465 ${copy} ${LONG_END}`);
+      return concat([0, 0, 0, raw.length], raw);
+    };
+    for (const copy of ["09 05", "16 0500", "17 05000000"]) {
+      const text = await outcome(open, concat(earlier, chunk(copy)));
+      expect(text.slice(10), copy).toBe(`abcdeabcdea${"x".repeat(200)}`);
+    }
+    for (const copy of ["09 06", "16 0600", "17 06000000", "17 05000100"]) {
+      expect(await outcome(open, concat(earlier, chunk(copy))), copy).toBe("<corrupt>");
+    }
   });
   it("reads 65,536 chunks and rejects one more", async () => {
     const header = compressSnappy(new Uint8Array(0));
