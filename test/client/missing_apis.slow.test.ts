@@ -134,9 +134,8 @@ async function run(work: Work, clusterOptions: ClusterOptions) {
   }
 }
 
-function getExpected(client: string, api: string): RegExp {
-  const isForWarning = client === "a share consumer" && api === "DescribeConfigs";
-  if (OPTIONAL_APIS.includes(api) || isForWarning) return /^done$/;
+function getExpected(api: string): RegExp {
+  if (OPTIONAL_APIS.includes(api)) return /^done$/;
   return new RegExp(`^(Client|Encode)Error: .*\\b${api}(Request)?\\b`);
 }
 
@@ -148,7 +147,7 @@ describe("on a broker that lacks an API", () => {
       await Promise.all(used.map(async (api) => {
         const versions = { ...options.versions, [api]: null };
         const { result } = await run(work, { ...options, versions });
-        expect(result, api).toMatch(getExpected(name, api));
+        expect(result, api).toMatch(getExpected(api));
       }));
     }, 30_000);
   }

@@ -13,6 +13,7 @@ import {
 } from "../capture/support/secret_samples.ts";
 import { BYTES, leaks } from "../fuzz/hostile/secrets.ts";
 import { concat } from "../support/bytes.ts";
+import { conversation, pcapFile } from "../support/capture_writer.ts";
 import { toHex } from "../support/hex.ts";
 import { hashSeed, Random } from "../support/random.ts";
 import { runCli } from "./cli/run_cli.ts";
@@ -198,7 +199,9 @@ describe("Secrets in the CLI and the inspector", () => {
     expect(listLeaks(await readWithCli(capture, ["--no-redact"]))).toEqual(
       expect.arrayContaining(["--ndjson", "--request-log"]),
     );
-    expect(listLeaks(await readWithInspector(capture, { redact: false })).sort())
+    // Only packets can be exported as a connection.
+    const packets = pcapFile(conversation({ requests: [capture] }));
+    expect(listLeaks(await readWithInspector(packets.slice(), { redact: false })).sort())
       .toEqual(["export", "hex", "pcapng", "tree"]);
   });
 

@@ -138,7 +138,8 @@ export class VersionNegotiator {
   explain(failure: Failure): Failure {
     const { rejection } = this;
     this.rejection = undefined;
-    if (!rejection || isRoutine(failure.reason)) return failure;
+    const isOurFault = failure.code === "DRIVER" || failure.code === "EXCEPTION";
+    if (!rejection || isOurFault || isRoutine(failure.reason)) return failure;
     const problem = `${failure.problem}. The broker had rejected ${rejection}`;
     return { ...failure, code: "VERSION_REJECTED", problem };
   }

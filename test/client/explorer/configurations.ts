@@ -212,7 +212,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     name: "the cluster and node check",
-    states: 168,
+    states: 144,
     options: { ...DIRECT, clusterId: "c", nodeId: 1 },
     traits: { ...VERSION_FAULTS, wrongCluster: true },
   },

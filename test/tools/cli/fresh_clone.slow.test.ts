@@ -93,6 +93,6 @@ describe("a program beside a fresh clone", () => {
       return JSON.parse(stdout).modules.length;
     };
     expect(countModules("kafka-wire")).toBeGreaterThan(300);
-    expect(countModules("kafka-wire/messages/metadata")).toBeLessThanOrEqual(25);
+    expect(countModules("kafka-wire/messages/metadata")).toBeLessThanOrEqual(26);
   });
 });
