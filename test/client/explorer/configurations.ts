@@ -212,7 +212,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
   },
   {
     name: "the cluster and node check",
-    states: 144,
+    states: 168,
     options: { ...DIRECT, clusterId: "c", nodeId: 1 },
     traits: { ...VERSION_FAULTS, wrongCluster: true },
   },

@@ -62,7 +62,7 @@ export function createStateKey(machine: Connection, seen: Observed, nowMs: numbe
     ]),
     remaining(requests.throttledUntilMs),
 
-    isHandshake && negotiator["hasRetried"],
+    isHandshake && negotiator["rejection"],
     (isHandshake || state === "ready") && negotiator["version"],
     session.renewal,
     session["exchange"],

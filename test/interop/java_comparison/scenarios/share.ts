@@ -393,8 +393,15 @@ export const SHARE_SCENARIOS: readonly Scenario[] = [
     records: [1],
     steps: [
       { do: "deny", resource: "GROUP" },
-      { do: "openShareConsumer", properties: LOGIN },
-      { do: "take", mayFail: true },
+      {
+        do: "openShareConsumer",
+        properties: LOGIN,
+        differs: {
+          row: "Before it joins, it [sets the group's",
+          java: "ok",
+          ours: "error GROUP_AUTHORIZATION_FAILED",
+        },
+      },
     ],
   },
 ];
