@@ -140,7 +140,7 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     options: { ...TLS, socketConnectionSetupTimeoutMs: 4, socketConnectionSetupTimeoutMaxMs: 4 },
     traits: VERSION_FAULTS,
   },
-  { name: "PLAIN", states: 329, options: PLAIN, traits: VERSION_FAULTS },
+  { name: "PLAIN", states: 293, options: PLAIN, traits: VERSION_FAULTS },
   { name: "PLAIN with raw tokens", states: 203, options: PLAIN, traits: { handshakeMax: 0 } },
   {
     name: "an external mechanism over TLS",
