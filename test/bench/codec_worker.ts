@@ -10,6 +10,8 @@ import type { Slice } from "./pairing.ts";
 declare function gc(options: { type: "minor" }): void;
 
 const CASES = [...MESSAGE_CASES, ...BATCH_CASES, ...PASS_ON_CASES, ...INSPECTION_CASES];
+/** An operation that is longer than a slice makes much garbage, whose cost must average out. */
+const MIN_COUNT = 4;
 const library = process.argv[2]!;
 const operations = new Map<string, () => unknown>();
 
@@ -38,6 +40,6 @@ async function repeat(run: () => unknown, deadline: number): Promise<number> {
       if (result instanceof Promise) result = await result;
       if (!result) throw new Error("An operation must return its result");
     }
-  } while (readCpuMicros() < deadline);
+  } while (count < MIN_COUNT || readCpuMicros() < deadline);
   return count;
 }

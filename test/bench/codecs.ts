@@ -16,14 +16,23 @@ import { alternateSlices, CONTROL, pinToCore, type Slice } from "./pairing.ts";
  * With 50 ms, most of them fall into the few rounds that the median ignores.
  */
 const EFFORT = {
-  full: { firstWarmUpMs: 1_500, warmUpMs: 300, slicesPerRound: 12, rounds: 5 },
+  full: { firstWarmUpMs: 1_500, warmUpMs: 300, slicesPerRound: 16, rounds: 5 },
   quick: { firstWarmUpMs: 300, warmUpMs: 100, slicesPerRound: 2, rounds: 3 },
 };
 /** The machine's speed rarely changes within a turn of all contenders. */
 const SLICE_MS = 10;
 
-/** A slice pays for its own compiling and garbage, which helper threads would leave for later. */
-const V8_FLAGS = ["--single-threaded", "--expose-gc"];
+const V8_FLAGS = [
+  // A slice pays for its own compiling and garbage, which helper threads would leave for later.
+  "--single-threaded",
+  "--expose-gc",
+  // V8 shrinks the heap of a process that has been idle for 8 s, as while the others warm up. That
+  // process then needs up to 1.2 times as long as its twin, in every round.
+  "--no-memory-reducer",
+  // It depends on chance whether V8 starts to allocate a large result in the old generation. Tracing
+  // then takes up to three times as long.
+  "--no-allocation-site-pretenuring",
+];
 /**
  * Makes glibc keep the memory that a process has freed. Otherwise it depends on chance whether each
  * new array causes page faults, and one of two equal processes can need 1.3 times as long.
