@@ -1,6 +1,7 @@
 // Measures complete producers and consumers with a real broker on the same machine.
 
 import type { Job, Workload } from "./client_worker.ts";
+import { listGroups } from "./highlights.ts";
 import {
   createBacklog,
   createTopics,
@@ -101,7 +102,7 @@ export async function measureClients(settings: Settings): Promise<void> {
       const warmAtMs = performance.now() + JVM_WARM_UP_MS * scale;
       while (java.length > 0 && performance.now() < warmAtMs) await runContest(1, java);
 
-      const phases = await runContest(rounds, contenders);
+      const phases = await runContest(rounds, contenders, listGroups(name));
       for (const [phase, results] of phases.entries()) {
         const suffix = phases.length > 1 ? [", cold", ", warm"][phase] : "";
         rows.push({ section: "clients", name: name + suffix, runtime: runtime.name, results });

@@ -6,6 +6,7 @@ import { Forwarder } from "../interop/cluster/forwarder.ts";
 import type { LinkOptions } from "../support/link.ts";
 import { findFreePort } from "../support/ports.ts";
 import { list } from "./data.ts";
+import { listGroups } from "./highlights.ts";
 import {
   createBacklog,
   createTopics,
@@ -148,7 +149,7 @@ export async function measureDistance(settings: Settings): Promise<void> {
     const queue = selected.values();
     await Promise.all(list(concurrency, async () => {
       for (const it of queue) {
-        report(it, (await runContest(rounds, listContenders(it))).flat());
+        report(it, (await runContest(rounds, listContenders(it), listGroups(it.name))).flat());
       }
     }));
   }

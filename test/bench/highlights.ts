@@ -1,7 +1,7 @@
-// The cases of the page's first table and of the chart. The list is fixed, so that a run cannot
-// choose its own wins. Keep it to 15 cases, and keep the weak spots in it.
+// The cases that the page, the chart and the README show. The lists are fixed, so that a run cannot
+// choose its own wins. Keep the weak spots in them.
 
-import type { Group, Metric } from "./measure.ts";
+import { type Group, MAIN_GROUPS, type Metric } from "./measure.ts";
 
 interface Highlight {
   /** It must make sense on its own, and name the metric unless that is CPU time. */
@@ -12,6 +12,7 @@ interface Highlight {
   readonly group?: Group;
 }
 
+/** The page's first table, and the chart, which has room for 15 cases. */
 export const HIGHLIGHTS: readonly Highlight[] = [
   { title: "Encode a small request frame", name: "encode a Heartbeat v3 frame" },
   { title: "Decode Metadata, 2,400 partitions", name: "decode Metadata v12, medium" },
@@ -49,3 +50,26 @@ export const HIGHLIGHTS: readonly Highlight[] = [
     metric: "wallMicros",
   },
 ];
+
+/** The table that the README repeats. It has a column for each well-known client. */
+export const HEADLINES: readonly Omit<Highlight, "group">[] = [
+  { title: "Decode large Metadata: CPU", name: "decode Metadata v6, medium" },
+  { title: "Encode a tiny frame: CPU", name: "encode a Heartbeat v3 frame" },
+  { title: "Send in bulk: CPU", name: "send in bulk, 100 B" },
+  { title: "Consume: CPU", name: "consume, 100 B" },
+  {
+    title: "Send, 80 ms away, acks=all: time",
+    name: "send, acks=all, 1 partition, 80 ms",
+    metric: "wallMicros",
+  },
+  {
+    title: "Send, 80 ms away, acks=1: time",
+    name: "send, acks=1, 1 partition, 80 ms",
+    metric: "wallMicros",
+  },
+];
+
+/** Returns the groups that need several rounds of a case, because a table shows their ratios. */
+export function listGroups(name: string): readonly Group[] {
+  return HEADLINES.some((it) => it.name === name) ? [...MAIN_GROUPS, "kafkajs"] : MAIN_GROUPS;
+}

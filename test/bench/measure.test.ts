@@ -63,6 +63,11 @@ describe("compare", () => {
     expect(compare(results, "cpuMicros", "Java")).toMatchObject({ ratio: 0.5, verdict: "behind" });
     expect(compare(results, "cpuMicros", "Confluent")).toBeUndefined();
   });
+
+  it("compares with one peer although another is better", () => {
+    const results = [own, result("kafkajs", 30, 30), result("kafka-ts", 5, 5)];
+    expect(compare(results, "cpuMicros", "kafkajs")).toMatchObject({ ratio: 3, verdict: "ahead" });
+  });
 });
 
 describe("compare, with paired samples", () => {
@@ -102,6 +107,13 @@ describe("runContest", () => {
   it("repeats kafka-wire's defaults although another usage is far better", async () => {
     const others = [10, 50].map((it) => contender("kafka-wire", { cpuMicros: it, wallMicros: it }));
     expect(await countRuns(own, ...others)).toEqual([5, 5, 1]);
+  });
+
+  it("repeats the best usage of a slow peer that is a group of its own", async () => {
+    const kafkajs = [10, 50].map((cpuMicros) => contender("kafkajs", { cpuMicros }));
+    const rivals = [contender("kafka-ts", { cpuMicros: 1 }), ...kafkajs];
+    const [results] = await runContest(5, [own, ...rivals], ["peers", "kafkajs"]);
+    expect(results!.map(({ samples }) => samples.length)).toEqual([5, 5, 5, 1]);
   });
 
   it("finds the best rival although its first round was bad", async () => {

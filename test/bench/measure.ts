@@ -129,13 +129,14 @@ const FAR_BEHIND = 1.5;
 /**
  * Runs contenders in turns, and returns their results for each phase. All run in the first round.
  * Repeating all of them would take hours, so the later rounds are for kafka-wire's defaults, which
- * come first, and for the usages of each group that have the best medians so far.
+ * come first, and for the usages of each of `groups` that have the best medians so far.
  *
  * @throws {ClientFailure} If kafka-wire fails. The failure of a rival is part of its result.
  */
 export async function runContest(
   rounds: number,
   contenders: readonly Contender[],
+  groups: readonly Group[] = MAIN_GROUPS,
 ): Promise<Result[][]> {
   const runs = new Map(contenders.map((it) => [it, [] as (readonly Sample[])[]]));
   const failures = new Map<Contender, string>();
@@ -152,7 +153,9 @@ export async function runContest(
     const places = round === 1 ? SECOND_ROUND_PLACES : 1;
     const running = contenders.filter(({ library }, index) =>
       round === 0 || (index === 0 && library === "kafka-wire") ||
-      phases.some((results) => isAmongBest(results[index]!, results, places))
+      phases.some((results) =>
+        groups.some((it) => isAmongBest(results[index]!, selectGroup(results, it), places))
+      )
     );
     for (const contender of rotate(running, round)) {
       try {
@@ -168,8 +171,7 @@ export async function runContest(
   return phases;
 }
 
-function isAmongBest(result: Result, results: readonly Result[], places: number): boolean {
-  const group = results.filter((it) => getGroup(it) === getGroup(result));
+function isAmongBest(result: Result, group: readonly Result[], places: number): boolean {
   return TIMES.some((metric) => {
     const best = rank(group, metric).slice(0, places);
     return best.includes(result) &&
@@ -177,11 +179,16 @@ function isAmongBest(result: Result, results: readonly Result[], places: number)
   });
 }
 
-/** kafka-wire is compared with the best of its peers, and with each optional client. */
-export type Group = "kafka-wire" | "peers" | typeof OPTIONAL_CLIENTS[number];
+/** One library, or all rivals except the optional clients. */
+export type Group = Library | "peers";
 
-function getGroup({ library }: Result): Group {
-  return (["kafka-wire", ...OPTIONAL_CLIENTS] as const).find((it) => it === library) ?? "peers";
+/** Every result is in one of these. */
+export const MAIN_GROUPS: readonly Group[] = ["kafka-wire", "peers", ...OPTIONAL_CLIENTS];
+
+function selectGroup(results: readonly Result[], group: Group): Result[] {
+  return results.filter(({ library }) =>
+    group === "peers" ? !MAIN_GROUPS.some((it) => it === library) : library === group
+  );
 }
 
 /** Two processes of one build can differ by this factor in every round. */
@@ -207,7 +214,7 @@ export function compare(
   group: Group = "peers",
   own: Result = results[0]!,
 ): Comparison | undefined {
-  const rivals = results.filter((it) => getGroup(it) === group && hasMetric(it, metric))
+  const rivals = selectGroup(results, group).filter((it) => hasMetric(it, metric))
     .map((rival) => ({ rival, ...divide(rival, own, metric) }))
     .sort((a, b) => a.ratio - b.ratio);
   if (!rivals[0]) return undefined;

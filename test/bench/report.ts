@@ -1,6 +1,6 @@
 // Formats the results for the terminal and for the documentation.
 
-import { HIGHLIGHTS } from "./highlights.ts";
+import { HEADLINES, HIGHLIGHTS } from "./highlights.ts";
 import {
   compare,
   type Comparison,
@@ -61,6 +61,7 @@ export function formatPage(template: string, rows: readonly Row[], environment: 
   // The functions run in the order of the page, which is the order of the notes' numbers.
   const parts: Record<string, () => string> = {
     highlights: () => formatHighlights(rows),
+    headlines: () => formatHeadlines(rows),
     summary: () =>
       formatTable(
         ["Comparison", "Ahead", "Within the spread", "Behind", "Weakest case"],
@@ -142,6 +143,17 @@ function formatHighlights(rows: readonly Row[]): string {
     ];
   });
   return formatTable(["Case", "kafka-wire", "Best rival", "Ratio", "Ratio when tuned"], cases);
+}
+
+function formatHeadlines(rows: readonly Row[]): string {
+  const cases = HEADLINES.map(({ title, name, metric = "cpuMicros" }) => [
+    title,
+    ...(["kafkajs", "Confluent", "peers", "Java"] as const).map((group) => {
+      const comparison = compare(findRow(rows, name).results, metric, group);
+      return comparison ? formatVerdict(comparison) : "–";
+    }),
+  ]);
+  return formatTable(["Case", "kafkajs", "Confluent", "Best JavaScript rival", "Java"], cases);
 }
 
 /** Formats a table with the CPU time and the memory of each usage of kafka-wire. */
