@@ -42,6 +42,8 @@ describe("a project in which npm has installed a git URL", async () => {
   afterAll(() => rmSync(workspace.folder, { recursive: true }), 300_000);
   createRepository(workspace.clone);
   const project = workspace.createProject();
+  // This is the default since npm 12, but Node 26 comes with npm 11.
+  project.write(".npmrc", "allow-git=none\n");
   const run = (command: string) => workspace.run(project.folder, command);
   const install = findCommand("npm install --allow-git");
   await run(install.replace("URL", pathToFileURL(workspace.clone).href));
