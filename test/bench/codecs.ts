@@ -5,29 +5,37 @@ import { spawn } from "node:child_process";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { BATCH_CASES, PASS_ON_CASES } from "./batches.ts";
+import type { CodecCase } from "./data.ts";
 import { INSPECTION_CASES } from "./inspection.ts";
-import { APPLICATION, type Row, type Runtime, type Settings } from "./measure.ts";
+import {
+  APPLICATION,
+  type Row,
+  type Runtime,
+  type Sample,
+  type Settings,
+  takeTurns,
+} from "./measure.ts";
 import { MESSAGE_CASES } from "./messages.ts";
 import { alternateSlices, CONTROL, pinToCore, type Slice } from "./pairing.ts";
 
 /**
- * How long to measure, in CPU time. The first warm-up of a process is longer, because nothing is
- * compiled yet. A round must be long enough to include its share of major garbage collections.
- * With 50 ms, most of them fall into the few rounds that the median ignores.
+ * How long to measure. The first warm-up of a process is longer, because nothing is compiled yet.
+ * A round must be long enough to include its share of major garbage collections.
  */
 const EFFORT = {
-  full: { firstWarmUpMs: 1_500, warmUpMs: 300, slicesPerRound: 16, rounds: 5 },
-  quick: { firstWarmUpMs: 300, warmUpMs: 100, slicesPerRound: 2, rounds: 3 },
+  full: { firstWarmUps: 12, warmUps: 3, slices: 20, rounds: 3 },
+  quick: { firstWarmUps: 3, warmUps: 1, slices: 6, rounds: 1 },
 };
-/** The machine's speed rarely changes within a turn of all contenders. */
+/** The CPU time of a turn. The machine's speed rarely changes until all contenders have had one. */
 const SLICE_MS = 10;
+const WARM_UP_MS = 100;
 
 const V8_FLAGS = [
   // A slice pays for its own compiling and garbage, which helper threads would leave for later.
   "--single-threaded",
   "--expose-gc",
-  // V8 shrinks the heap of a process that has been idle for 8 s, as while the others warm up. That
-  // process then needs up to 1.2 times as long as its twin, in every round.
+  // V8 shrinks the heap of a process that has been idle for 8 s, as between two of its cases.
+  // It then needs up to 1.2 times as long as its twin.
   "--no-memory-reducer",
   // It depends on chance whether V8 starts to allocate a large result in the old generation. Tracing
   // then takes up to three times as long.
@@ -48,28 +56,49 @@ const SECTIONS = [
 
 /** Measures the selected cases on every runtime. */
 export async function measureCodecs(settings: Settings): Promise<void> {
-  const { firstWarmUpMs, warmUpMs, slicesPerRound, rounds } = EFFORT[settings.effort];
-  for (const [section, cases] of SECTIONS) {
-    const rows: Row[] = [];
-    for (const runtime of settings.runtimes) {
-      using stack = new DisposableStack();
-      const workers = new Map<string, Worker>();
-      for (const { name, setups } of cases.filter(({ name }) => settings.isSelected(name))) {
-        const samplers = new Map<string, () => Promise<Slice>>();
-        for (const library of [...Object.keys(setups), CONTROL]) {
-          const isFirst = !workers.has(library);
-          if (isFirst) workers.set(library, stack.use(startWorker(runtime, library)));
-          const worker = workers.get(library)!;
-          await worker.run(name, isFirst ? firstWarmUpMs : warmUpMs);
-          samplers.set(library, () => worker.run(name, SLICE_MS));
-        }
-        const results = await alternateSlices(rounds, slicesPerRound, samplers);
-        const control = results.pop();
-        rows.push({ section, name, runtime: runtime.name, results, control });
-      }
+  const cases = SECTIONS.flatMap(([section, cases]) => cases.map((it) => ({ ...it, section })))
+    .filter(({ name }) => settings.isSelected(name));
+  const rows: Row[] = [];
+  for (const runtime of settings.runtimes) {
+    const rounds: Map<string, Sample>[][] = [];
+    while (rounds.length < EFFORT[settings.effort].rounds) {
+      rounds.push(await measureRound(cases, runtime, settings.effort));
     }
-    for (const [name, ofCase] of Map.groupBy(rows, (it) => it.name)) settings.report(name, ofCase);
+    for (const [index, { section, name }] of cases.entries()) {
+      const results = [...rounds[0]![index]!.keys()].map((library) => (
+        { library, isPaired: true, samples: rounds.map((it) => it[index]!.get(library)!) }
+      ));
+      const control = results.pop();
+      rows.push({ section, name, runtime: runtime.name, results, control });
+    }
   }
+  for (const [name, ofCase] of Map.groupBy(rows, (it) => it.name)) settings.report(name, ofCase);
+}
+
+/**
+ * Returns a sample of each library for each case. Every round starts new processes, because one of
+ * two equal processes can be a tenth slower for as long as it lives.
+ */
+async function measureRound(
+  cases: readonly CodecCase[],
+  runtime: Runtime,
+  effort: Settings["effort"],
+): Promise<Map<string, Sample>[]> {
+  const { firstWarmUps, warmUps, slices } = EFFORT[effort];
+  using stack = new DisposableStack();
+  const workers = new Map<string, Worker>();
+  const samples = [];
+  for (const { name, setups } of cases) {
+    const libraries = [...Object.keys(setups), CONTROL];
+    const added = libraries.filter((it) => !workers.has(it));
+    for (const it of added) workers.set(it, stack.use(startWorker(runtime, it)));
+    const toTurns = (libraries: readonly string[], cpuMs: number) =>
+      new Map(libraries.map((it) => [it, () => workers.get(it)!.run(name, cpuMs)]));
+    await takeTurns(firstWarmUps - warmUps, toTurns(added, WARM_UP_MS));
+    await takeTurns(warmUps, toTurns(libraries, WARM_UP_MS));
+    samples.push(await alternateSlices(slices, toTurns(libraries, SLICE_MS)));
+  }
+  return samples;
 }
 
 interface Worker extends Disposable {

@@ -19,17 +19,15 @@ describe("alternateSlices", () => {
       order.push(name);
       return { cpuMicros: 1, count: 1 };
     };
-    await alternateSlices(1, 3, new Map([["a", slice("a")], ["b", slice("b")]]));
+    await alternateSlices(3, new Map([["a", slice("a")], ["b", slice("b")]]));
     // A slice notes its start and its end, so two that overlap would show as "abab".
     expect(order.join("")).toMatch(/^(aabb|bbaa){3}$/);
   });
 
-  it("divides the time of a round's slices by their work", async () => {
-    const counts = [10, 10, 0, 5, 5, 5];
+  it("divides the time of all slices by their work", async () => {
+    const counts = [10, 10, 0];
     const run = () => Promise.resolve({ cpuMicros: 60, count: counts.shift()! });
-    expect(await alternateSlices(2, 3, new Map([["a", run]]))).toEqual([
-      { library: "a", isPaired: true, samples: [{ cpuMicros: 9 }, { cpuMicros: 12 }] },
-    ]);
+    expect([...await alternateSlices(3, new Map([["a", run]]))]).toEqual([["a", { cpuMicros: 9 }]]);
   });
 });
 

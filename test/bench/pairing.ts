@@ -28,18 +28,15 @@ export interface Slice {
 }
 
 /**
- * Lets the contenders alternate. A sample is the total of several slices, because a median of single
- * slices would ignore the few that have a major garbage collection.
+ * Lets the contenders alternate, and returns a sample of each. That is the total of its slices,
+ * because a median would ignore the few that have a major garbage collection.
  */
 export async function alternateSlices(
-  rounds: number,
-  slicesPerRound: number,
+  count: number,
   contenders: ReadonlyMap<string, () => Promise<Slice>>,
-): Promise<Result[]> {
-  return (await takeTurns(rounds * slicesPerRound, contenders)).map(({ library, samples }) => {
-    const byRound = Map.groupBy(samples, (_, index) => Math.floor(index / slicesPerRound));
-    return { library, isPaired: true, samples: [...byRound.values()].map(average) };
-  });
+): Promise<Map<string, Sample>> {
+  const results = await takeTurns(count, contenders);
+  return new Map(results.map(({ library, samples }) => [library, average(samples)]));
 }
 
 /**
