@@ -16,11 +16,11 @@ import {
 import { CONTROL, CORE, pinToCore, runTogether } from "./pairing.ts";
 
 /**
- * `scale` multiplies the sizes of the large inputs. Paired rounds are longer and much less noisy,
- * so there are fewer. With `minRoundMs`, a short command runs several times in each.
+ * `scale` multiplies the sizes of the large inputs. Two paired runs of one command differ by about
+ * 4 %, so they need several rounds too. With `minRoundMs`, a short command runs several times in each.
  */
 export const EFFORT = {
-  full: { rounds: 3, pairedRounds: 2, minRoundMs: 4_000, scale: 1 },
+  full: { rounds: 3, pairedRounds: 4, minRoundMs: 4_000, scale: 1 },
   quick: { rounds: 1, pairedRounds: 1, minRoundMs: 0, scale: 0.1 },
 };
 
