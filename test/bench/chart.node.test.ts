@@ -2,7 +2,15 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readHighlights } from "./ratios.ts";
 
-const cases = readHighlights(readFileSync("docs/reference/performance.md", "utf8"));
+const page = readFileSync("docs/reference/performance.md", "utf8");
+const cases = readHighlights(page);
+
+describe("the README", () => {
+  it("repeats the performance page's table of well-known clients", () => {
+    const [table] = /^\| Case \| kafkajs \|.*?\n\n/ms.exec(page)!;
+    expect(readFileSync("README.md", "utf8")).toContain(table);
+  });
+});
 
 describe("the chart of the benchmarks", () => {
   it("shows every case of the performance page's first table, with its ratios", () => {

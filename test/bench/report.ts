@@ -153,7 +153,8 @@ function formatHeadlines(rows: readonly Row[]): string {
       return comparison ? formatVerdict(comparison) : "–";
     }),
   ]);
-  return formatTable(["Case", "kafkajs", "Confluent", "Best JavaScript rival", "Java"], cases);
+  const header = ["Case", "kafkajs", "Confluent's client", "Best JavaScript rival", "Java"];
+  return formatTable(header, cases);
 }
 
 /** Formats a table with the CPU time and the memory of each usage of kafka-wire. */
