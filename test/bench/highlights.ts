@@ -24,7 +24,7 @@ export const HIGHLIGHTS: readonly Highlight[] = [
     name: "real traffic, against the Info column",
   },
   {
-    title: "Print a capture, vs. similar fields in tshark",
+    title: "Print a capture, vs. similar tshark fields",
     name: "real traffic, against like fields",
   },
   { title: "Filter a capture by API", name: "real traffic, filter by API" },
