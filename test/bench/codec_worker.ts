@@ -10,7 +10,7 @@ import type { Slice } from "./pairing.ts";
 declare function gc(options: { type: "minor" }): void;
 
 const CASES = [...MESSAGE_CASES, ...BATCH_CASES, ...PASS_ON_CASES, ...INSPECTION_CASES];
-/** An operation that is longer than a slice makes much garbage, whose cost must average out. */
+/** The fewest operations in a slice. A slow one needs several to average out its garbage collection. */
 const MIN_COUNT = 4;
 const library = process.argv[2]!;
 const operations = new Map<string, () => unknown>();

@@ -26,8 +26,9 @@ const EFFORT = {
   full: { firstWarmUps: 12, warmUps: 3, slices: 20, rounds: 3 },
   quick: { firstWarmUps: 3, warmUps: 1, slices: 6, rounds: 1 },
 };
-/** The CPU time of a turn. The machine's speed rarely changes until all contenders have had one. */
+/** The machine's speed rarely changes in the time in which every contender has one slice. */
 const SLICE_MS = 10;
+/** The CPU time of each turn of a warm-up. */
 const WARM_UP_MS = 100;
 
 const V8_FLAGS = [
@@ -35,10 +36,10 @@ const V8_FLAGS = [
   "--single-threaded",
   "--expose-gc",
   // V8 shrinks the heap of a process that has been idle for 8 s, as between two of its cases.
-  // It then needs up to 1.2 times as long as its twin.
+  // That process then needs up to 1.2 times as long as an equal one that was not idle.
   "--no-memory-reducer",
-  // It depends on chance whether V8 starts to allocate a large result in the old generation. Tracing
-  // then takes up to three times as long.
+  // Each process decides for itself whether to allocate a large result in the old generation. With
+  // that, two equal processes have differed by a quarter in tracing a large message.
   "--no-allocation-site-pretenuring",
 ];
 /**
