@@ -7,6 +7,7 @@ import { CHECK_OPTIONS, type CheckOptions } from "./options.ts";
 import { checkProgress } from "./progress.ts";
 import { checkQuotas } from "./quotas.ts";
 import { Session } from "./session.ts";
+import { checkAssignedIds } from "./topic_ids.ts";
 import { checkTopics, checkTransactions } from "./topics.ts";
 import type { CheckFinding, CheckStep } from "./types.ts";
 
@@ -91,6 +92,9 @@ async function runSteps(session: Session, clientId: string | undefined): Promise
   const partitions =
     await session.attempt("Topics", () => checkTopics(session, names, new Set(consumed), nodes)) ??
       [];
+  if (group?.isSubscribed && group.type !== "classic") {
+    await session.attempt("The assigned topic IDs", () => checkAssignedIds(session, group));
+  }
   const clientIds = [clientId, ...group?.members.map((member) => member.clientId) ?? []];
   await session.attempt("Quotas", () => checkQuotas(session, clientIds));
 

@@ -11,7 +11,7 @@ export interface CheckFinding extends Omit<Finding, "kind"> {
    * The kind of problem: one of a capture, or one of these.
    *
    * - `unreachable-bootstrap-server`: it has no DNS entry or accepts no connection.
-   * - `unknown-topic`, `unknown-group`: it does not exist.
+   * - `unknown-topic`, `unknown-group`: it does not exist, or no topic has an assigned ID.
    * - `no-coordinator`: groups or transactions cannot work.
    * - `rejected-setting`: the cluster does not accept a setting of the client.
    * - `unread-topic`: the group does not read a topic that was named.

@@ -3,7 +3,7 @@ import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { DescribeGroupsServer } from "kafka-wire/messages/describe-groups";
 import { ShareGroupDescribeServer } from "kafka-wire/messages/share-group-describe";
 import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
-import { describeGroups, EAGER } from "../client/consumer/fixtures.ts";
+import { describeGroups, EAGER, hideTopicIds, KIP_848 } from "../client/consumer/fixtures.ts";
 import { runRelease } from "../client/producer/fixtures.ts";
 import { configure, connect, reportShareOffset } from "../client/share_consumer/fixtures.ts";
 import { type Deployment, ONE_PARTITION, scenario, TWO_TOPICS } from "../support/kit.ts";
@@ -365,6 +365,19 @@ describe("checkCluster's group steps", () => {
     expect((await check(site, GROUP)).kinds).toEqual(["warning slow-rebalance"]);
     first.network.heal();
   });
+
+  for (const type of ["consumer", "share"]) {
+    scenario(`warn if the metadata lacks a ${type} group's assigned topic ID`, async (site) => {
+      const reader = type === "share" ? await connect(site) : await site.connect(KIP_848);
+      reader.read();
+      await site.sleep(5_000);
+      expect((await check(site, GROUP)).kinds).toEqual([]);
+      hideTopicIds(site);
+      const { kinds, text } = await check(site, GROUP);
+      expect(kinds).toEqual(["warning unknown-topic"]);
+      expect(text).toContain(`by the ID ${site.cluster.topic("orders")!.topicId}, but`);
+    });
+  }
 
   scenario("find a user who may describe a group but not join it", async (site) => {
     allowOnly(site.cluster, "GROUP", "g", "DESCRIBE");

@@ -208,6 +208,21 @@ describe("the sink", () => {
     });
   }
 
+  it("stores each record of a restored log once, although it restarts twice", async () => {
+    const t = await SinkTest.create("classic");
+    await t.producePlain(10);
+    await t.restoreLog();
+    for (const epoch of [-1, expect.any(Number), expect.any(Number)]) {
+      const sink = await t.start();
+      if (epoch !== -1) await t.producePlain(5);
+      await t.expectExactlyOnce();
+      const rows = await t.stage.query("SELECT leader_epoch FROM kafka_offsets");
+      expect(rows).toEqual([{ leader_epoch: epoch }]);
+      await stop(sink);
+      expect(sink.program.stderr).not.toMatch(/epoch|truncated/);
+    }
+  });
+
   it("continues at a row that has no epoch, in a log with later epochs", async () => {
     const t = await SinkTest.create("consumer");
     await t.producePlain(5);

@@ -5,6 +5,7 @@ import { type ConsumerOptions, ErrorCode } from "kafka-wire";
 import { MetadataServer } from "kafka-wire/messages/metadata";
 import { type BatchInit, encodeBatch, encodePlainBatch } from "kafka-wire/records";
 import { V2_HEADER_SIZE } from "../../../codec/protocol/records/layout.ts";
+import { ZERO_UUID } from "../../../codec/protocol/wire/mod.ts";
 import type { Deployment } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
 
@@ -107,6 +108,17 @@ export function hide(t: Deployment, name: string, errorCode: number): () => void
       if (!isHidden || topic.name !== name) return topic;
       return request.topics ? { name, errorCode, partitions: [] } : [];
     });
+    return { ...response, topics };
+  });
+  return () => isHidden = false;
+}
+
+/** Leaves the topic IDs out of the metadata. Returns a function that puts them back. */
+export function hideTopicIds(t: Deployment): () => void {
+  let isHidden = true;
+  t.on(MetadataServer, (request, next) => {
+    const response = next(request)!;
+    const topics = response.topics!.map((it) => isHidden ? { ...it, topicId: ZERO_UUID } : it);
     return { ...response, topics };
   });
   return () => isHidden = false;

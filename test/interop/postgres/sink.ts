@@ -1,8 +1,10 @@
 // Runs the sink example, and compares its table with the records that were committed to its topic.
 
-import { stat, truncate } from "node:fs/promises";
+import { readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { PARTITION_LEADER_EPOCH_OFFSET } from "../../../codec/protocol/records/header_offsets.ts";
+import { readBatches } from "../../../codec/protocol/records/mod.ts";
 import { connectProducer, type Producer } from "../../../mod.ts";
 import { range } from "../../support/lists.ts";
 import type { GroupProtocol } from "../clients.ts";
@@ -77,14 +79,25 @@ export class SinkTest {
 
   /** Returns a function that kills the broker, and makes it lose what partition 0 gets from now. */
   async prepareTruncation(): Promise<() => Promise<void>> {
-    const { broker, name } = this.stage;
-    const segment = join(broker.logDir, `${name}-0`, `${"0".repeat(20)}.log`);
+    const [{ broker }, segment] = [this.stage, this.#segment];
     const { size } = await stat(segment);
     return async () => {
       await broker.kill();
       await truncate(segment, size);
       await broker.restart();
     };
+  }
+
+  /** Gives the batches of partition 0 a higher epoch than its leader has, as a restore would. */
+  async restoreLog(): Promise<void> {
+    await this.stage.broker.shutDown();
+    const bytes = await readFile(this.#segment);
+    for (const batch of readBatches(bytes)) {
+      const view = new DataView(batch.bytes.buffer, batch.bytes.byteOffset);
+      view.setInt32(PARTITION_LEADER_EPOCH_OFFSET, 50);
+    }
+    await writeFile(this.#segment, bytes);
+    await this.stage.broker.restart();
   }
 
   async readAmounts(): Promise<number[]> {
@@ -109,6 +122,10 @@ export class SinkTest {
       expect(group.members.map((it) => [it.clientId, it.partitions.length > 0]).sort())
         .toEqual(members.map(({ name }) => [name, true]).sort());
     });
+  }
+
+  get #segment(): string {
+    return join(this.stage.broker.logDir, `${this.stage.name}-0`, `${"0".repeat(20)}.log`);
   }
 
   #toRecord(cents: number) {

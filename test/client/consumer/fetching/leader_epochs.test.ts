@@ -12,6 +12,11 @@ const FOREIGN = { offset: 3n, leaderEpoch: 7 };
 const getCommit = (t: Deployment) => t.cluster.offsets.get("g", "orders", 0);
 const seekForeign = (_: unknown, consumer: Consumer) => consumer.seek(P0, FOREIGN);
 
+const withTopicId = (t: Deployment) => ({
+  ...FOREIGN,
+  topicId: t.cluster.topic("orders")!.topicId,
+});
+
 function test(name: string, body: (t: Deployment) => Promise<void>): void {
   scenario(name, body, { topics: [{ name: "orders", configs: { "cleanup.policy": "compact" } }] });
 }
@@ -131,6 +136,59 @@ describe("a position with an epoch that the leader has not reached", () => {
     expect(getCommit(t)).toBeUndefined();
     reader.consumer.seek(P0, 3n);
     reader.read();
+    await t.untilEqual(() => `${reader.offsets()}`, "3,4");
+  });
+
+  test("skips nothing if the leader repeats the epoch without an end", async (t) => {
+    appendKeys(t, "abcde");
+    const partitions = [{ errorCode: 0, partition: 0, leaderEpoch: 7, endOffset: -1n }];
+    t.on(OffsetForLeaderEpochServer, () => ({ topics: [{ topic: "orders", partitions }] }));
+    const reader = await t.start({ partitions: [{ ...P0, from: FOREIGN }] });
+    await t.untilEqual(() => `${reader.offsets()}`, `${range(5)}`, 70_000);
+  });
+
+  scenario("is trusted if the server lacks OffsetForLeaderEpoch", async (t) => {
+    t.append(5);
+    const reader = await t.start({ partitions: [{ ...P0, from: FOREIGN }] });
+    await t.untilEqual(() => `${reader.offsets()}`, "3,4");
+  }, { versions: { OffsetForLeaderEpoch: null } });
+
+  for (const autoOffsetReset of ["earliest", "latest", "none"] as const) {
+    test(`fails every loop if it has this topic's ID, with ${autoOffsetReset}`, async (t) => {
+      appendKeys(t, "abcde");
+      t.setCommitted(5);
+      const reader = await t.connect({ ...EAGER, autoOffsetReset, partitions: [P0] });
+      reader.consumer.seek(P0, withTopicId(t));
+      for (const _ of range(2)) {
+        expect(await catchClientError(reader.read())).toMatchObject({
+          reason: "NO_OFFSET",
+          offset: 3n,
+          message: expect.stringMatching(/epoch 7.*cut off.*snapshot.*without an epoch\.$/),
+        });
+      }
+      expect([reader.records, t.committed(), t.clock.nowMs() > 60_000]).toEqual([[], 5, true]);
+      reader.consumer.seek(P0, 3n);
+      reader.read();
+      await t.untilEqual(() => `${reader.offsets()}`, "3,4");
+    });
+  }
+
+  test("with this topic's ID can be used again once the leader has caught up", async (t) => {
+    appendKeys(t, "abcde");
+    const reader = await t.connect({ partitions: [{ ...P0, from: withTopicId(t) }] });
+    await catchClientError(reader.read());
+    for (const _ of range(7)) t.moveLeader();
+    await t.sleep(1_000);
+    reader.consumer.seek(P0, withTopicId(t));
+    reader.read();
+    await t.untilEqual(() => `${reader.offsets()}`, "3,4");
+  });
+
+  test("loses its epoch in a seek to its offset alone", async (t) => {
+    appendKeys(t, "abcde");
+    const reader = await t.start({ partitions: [{ ...P0, from: withTopicId(t) }] });
+    await t.sleep(15_000);
+    reader.consumer.seek(P0, 3n);
     await t.untilEqual(() => `${reader.offsets()}`, "3,4");
   });
 

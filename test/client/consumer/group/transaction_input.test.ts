@@ -106,3 +106,28 @@ describe("after a transaction with an unknown outcome, the consumer", () => {
     await expect(copyAll(t, REPLAYING)).rejects.toMatchObject({ reason: "NO_OFFSET", offset: 0n });
   }, TOPICS);
 });
+
+describe("among brokers of different releases, a transaction's input", () => {
+  const MIXED = { ...TOPICS, brokers: [{}, {}, { versions: { OffsetFetch: { max: 6 } } }] };
+
+  /** Copies a record after the consumer has connected to the broker `lastId`. */
+  async function copyOne(t: Deployment, coordinatorId: number, lastId: number): Promise<void> {
+    t.cluster.setLeader("orders", 0, 1);
+    t.cluster.setCoordinator("g", coordinatorId);
+    const producer = await t.connectProducer({ transactionalId: "copy" });
+    const consumer = await t.connectConsumer({ ...MANUAL, bootstrapServers: "broker-1:9092" });
+    await t.sleep(10_000);
+    t.cluster.setLeader("orders", 0, lastId);
+    t.append(1);
+    for await (const batch of consumer.batches()) return await copy(producer, [batch]);
+  }
+
+  scenario("is accepted if only another broker than the coordinator is too old", async (t) => {
+    await copyOne(t, 1, 3);
+    expect(t.committed()).toBe(1);
+  }, MIXED);
+
+  scenario("is refused if only the coordinator is too old", async (t) => {
+    await expect(copyOne(t, 3, 2)).rejects.toThrow("OffsetFetch version 7");
+  }, MIXED);
+});
