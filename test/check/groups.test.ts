@@ -193,7 +193,7 @@ describe("checkCluster's group steps", () => {
     scenario(
       `warn of a share group without a start offset, and ${count} skipped jobs`,
       async (site) => {
-        const { read } = await connect(site, { autoOffsetReset: "latest" });
+        const { read } = await connect(site, { configureGroup: false });
         site.append(count);
         read();
         await site.sleep(3_000);
@@ -222,7 +222,7 @@ describe("checkCluster's group steps", () => {
 
   scenario("do not pass a stopped share group that has skipped its jobs", async (site) => {
     site.append(2);
-    const { consumer, read } = await connect(site, { autoOffsetReset: "latest" });
+    const { consumer, read } = await connect(site, { configureGroup: false });
     read();
     await site.sleep(3_000);
     await consumer.close();
@@ -377,6 +377,29 @@ describe("checkCluster's group steps", () => {
       expect(kinds).toEqual(["warning unknown-topic"]);
       expect(text).toContain(`by the ID ${site.cluster.topic("orders")!.topicId}, but`);
     });
+  }
+
+  for (
+    const [operations, isSet, expected] of [
+      [["READ"], true, /^warning This user may not read .*Grant the worker DESCRIBE_CONFIGS/m],
+      [["READ", "DESCRIBE_CONFIGS"], false, /^warning This user may not set .* ALTER_CONFIGS/m],
+      [["READ", "DESCRIBE_CONFIGS"], true, /^(?![^]*This user may not)/],
+      [["READ", "ALTER_CONFIGS"], false, /^(?![^]*This user may not)/],
+    ] as const
+  ) {
+    const config = isSet ? "set" : "unset";
+    scenario(
+      `know if a worker with ${operations} can connect, with its config ${config}`,
+      async (site) => {
+        if (isSet) await configure(site);
+        const { consumer } = await connect(site, { configureGroup: false });
+        await site.sleep(2_000);
+        await consumer.close();
+        allowOnly(site.cluster, "GROUP", "g", ...operations);
+        expect((await check(site, GROUP)).text).toMatch(expected);
+      },
+      OPEN_BY_DEFAULT,
+    );
   }
 
   scenario("find a user who may describe a group but not join it", async (site) => {

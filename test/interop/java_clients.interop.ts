@@ -221,7 +221,7 @@ it("a new share group gets an old job, and check notices one that skips them", a
     groupId: "all",
     topics: [first],
   });
-  await using skipping = await connectShareConsumer({ ...options, autoOffsetReset: "latest" });
+  await using skipping = await connectShareConsumer({ ...options, configureGroup: false });
   const loops = [read(consumer), read(skipping)];
   await eventually(() => expect(jobs).toEqual(["old"]), 60_000);
   const title = `Share group "${groupId}" has no start offset in ${topic}-0`;

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
+import { checkCluster } from "../../codec/check/mod.ts";
 import { AclOperation, CreateAcls } from "../../codec/protocol/catalog/mod.ts";
 import { AclPatternType, AclPermissionType, AclResourceType } from "../../codec/protocol/enums.ts";
 import {
@@ -109,7 +110,7 @@ it("a worker with only READ is refused, and works once the operator has followed
   await expect(connect()).rejects.toThrow(/Cannot read the config.*DESCRIBE_CONFIGS/);
 
   await grant("GROUP", "mail", AclOperation.DESCRIBE_CONFIGS);
-  await eventually(() => expect(connect()).rejects.toThrow(/Cannot set the config.*to earliest/));
+  await eventually(() => expect(connect()).rejects.toThrow(/Cannot set the config.*ALTER_CONFIGS/));
 
   await admin.alterConfigs({ group: "mail" }, { "share.auto.offset.reset": "earliest" });
   const { expectJobs, close } = await startWorkers("mail");
@@ -117,11 +118,61 @@ it("a worker with only READ is refused, and works once the operator has followed
   await close();
 });
 
+it("with configureGroup false, a worker needs only READ, and check says what the default needs", async () => {
+  await grant("TOPIC", "fax", AclOperation.READ);
+  await grant("GROUP", "fax", AclOperation.READ);
+  await createQueue("fax", range(60));
+  await admin.alterConfigs({ group: "fax" }, { "share.auto.offset.reset": "earliest" });
+  const { expectJobs, close } = await startWorkers("fax", { configureGroup: false });
+  await expectJobs(range(60));
+  await close();
+
+  const expectWarnings = (...titles: unknown[]) =>
+    eventually(async () => {
+      const { findings } = await checkCluster({ ...login("alice"), groupId: "fax" });
+      const denials = findings.filter(({ kind }) => kind === "authorization-failure");
+      expect(denials.filter((it) => it.severity !== "info").map((it) => it.title)).toEqual(titles);
+    }, WAIT_MS);
+  await expectWarnings(expect.stringContaining("may not read share.auto.offset.reset"));
+  await grant("GROUP", "fax", AclOperation.DESCRIBE_CONFIGS);
+  await expectWarnings();
+  await admin.alterConfigs({ group: "fax" }, { "share.auto.offset.reset": null });
+  await expectWarnings(expect.stringContaining("may not set share.auto.offset.reset"));
+  await grant("GROUP", "fax", AclOperation.ALTER_CONFIGS);
+  await expectWarnings();
+});
+
+it("read_committed stalls a share group once the aborted records in a row reach its locks", async () => {
+  await using producer = await connectProducer({ ...login("admin"), transactionalId: "t" });
+  const read = async (name: string, abortedCount: number, locks: number) => {
+    await admin.createTopics([{ name }]);
+    await admin.alterConfigs(
+      { group: name },
+      { "share.isolation.level": "read_committed", "share.partition.max.record.locks": `${locks}` },
+    );
+    await producer.transaction(async (transaction) => {
+      await transaction.sendAll(range(abortedCount).map(() => ({ topic: name, value: "aborted" })));
+      throw new Error("Aborted on purpose");
+    }).catch(() => {});
+    await producer.transaction((it) => it.send({ topic: name, value: "job" }));
+    const options = { ...login("admin"), groupId: name, topics: [name] };
+    await using worker = await connectShareConsumer(options);
+    const jobs: string[] = [];
+    await worker.forEach((it) => void jobs.push(it.text()), {
+      signal: AbortSignal.timeout(20_000),
+    });
+    return jobs;
+  };
+  expect(await read("few", 1_500, 2_000)).toEqual(["job"]);
+  expect(await read("many", 2_500, 2_000)).toEqual([]);
+  expect(await read("raised", 2_500, 4_000)).toEqual(["job"]);
+});
+
 it("Kafka starts a known topic's new partition at 0, as the fake cluster does", async () => {
   await createQueue("growing", range(6));
   const options = {
     ...login("admin"),
-    autoOffsetReset: "latest",
+    configureGroup: false,
     metadataMaxAgeMs: 1_000,
   } as const;
   const { workers, close } = await startWorkers("growing", options);

@@ -163,7 +163,7 @@ function writeAbortTransactionRecord(w: Writer, m: AbortTransactionRecordInit): 
 }
 
 /** Describes AbortTransactionRecord for `formatJson` and `parseJson`. */
-export const abortTransactionRecordShape: Shape = {
+export const abortTransactionRecordShape: Shape<AbortTransactionRecord> = {
   name: "AbortTransactionRecord",
   minVersion: 0,
   maxVersion: 0,

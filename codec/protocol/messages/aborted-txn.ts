@@ -178,7 +178,7 @@ function writeAbortedTxn(w: Writer, m: AbortedTxnInit): void {
 }
 
 /** Describes AbortedTxn for `formatJson` and `parseJson`. */
-export const abortedTxnShape: Shape = {
+export const abortedTxnShape: Shape<AbortedTxn> = {
   name: "AbortedTxn",
   minVersion: 0,
   maxVersion: 0,

@@ -298,7 +298,7 @@ function writeAccessControlEntryRecord(w: Writer, m: AccessControlEntryRecordIni
 }
 
 /** Describes AccessControlEntryRecord for `formatJson` and `parseJson`. */
-export const accessControlEntryRecordShape: Shape = {
+export const accessControlEntryRecordShape: Shape<AccessControlEntryRecord> = {
   name: "AccessControlEntryRecord",
   minVersion: 0,
   maxVersion: 0,

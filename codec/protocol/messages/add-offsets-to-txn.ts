@@ -418,7 +418,7 @@ export const AddOffsetsToTxnServer: ServerApi<
 };
 
 /** Describes AddOffsetsToTxnRequest for `formatJson` and `parseJson`. */
-export const addOffsetsToTxnRequestShape: Shape = {
+export const addOffsetsToTxnRequestShape: Shape<AddOffsetsToTxnRequest> = {
   name: "AddOffsetsToTxnRequest",
   minVersion: 0,
   maxVersion: 4,
@@ -449,7 +449,7 @@ export const addOffsetsToTxnRequestShape: Shape = {
 };
 
 /** Describes AddOffsetsToTxnResponse for `formatJson` and `parseJson`. */
-export const addOffsetsToTxnResponseShape: Shape = {
+export const addOffsetsToTxnResponseShape: Shape<AddOffsetsToTxnResponse> = {
   name: "AddOffsetsToTxnResponse",
   minVersion: 0,
   maxVersion: 4,

@@ -1164,7 +1164,7 @@ const addPartitionsToTxnRequestTransactionShape: StructShape = {
 };
 
 /** Describes AddPartitionsToTxnRequest for `formatJson` and `parseJson`. */
-export const addPartitionsToTxnRequestShape: Shape = {
+export const addPartitionsToTxnRequestShape: Shape<AddPartitionsToTxnRequest> = {
   name: "AddPartitionsToTxnRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -1233,7 +1233,7 @@ const addPartitionsToTxnResponseResultShape: StructShape = {
 };
 
 /** Describes AddPartitionsToTxnResponse for `formatJson` and `parseJson`. */
-export const addPartitionsToTxnResponseShape: Shape = {
+export const addPartitionsToTxnResponseShape: Shape<AddPartitionsToTxnResponse> = {
   name: "AddPartitionsToTxnResponse",
   minVersion: 0,
   maxVersion: 5,

@@ -588,7 +588,7 @@ const addRaftVoterRequestListenerShape: StructShape = {
 };
 
 /** Describes AddRaftVoterRequest for `formatJson` and `parseJson`. */
-export const addRaftVoterRequestShape: Shape = {
+export const addRaftVoterRequestShape: Shape<AddRaftVoterRequest> = {
   name: "AddRaftVoterRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -616,7 +616,7 @@ export const addRaftVoterRequestShape: Shape = {
 };
 
 /** Describes AddRaftVoterResponse for `formatJson` and `parseJson`. */
-export const addRaftVoterResponseShape: Shape = {
+export const addRaftVoterResponseShape: Shape<AddRaftVoterResponse> = {
   name: "AddRaftVoterResponse",
   minVersion: 0,
   maxVersion: 1,

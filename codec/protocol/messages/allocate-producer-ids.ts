@@ -422,7 +422,7 @@ export const AllocateProducerIdsServer: ServerApi<
 };
 
 /** Describes AllocateProducerIdsRequest for `formatJson` and `parseJson`. */
-export const allocateProducerIdsRequestShape: Shape = {
+export const allocateProducerIdsRequestShape: Shape<AllocateProducerIdsRequest> = {
   name: "AllocateProducerIdsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -439,7 +439,7 @@ export const allocateProducerIdsRequestShape: Shape = {
 };
 
 /** Describes AllocateProducerIdsResponse for `formatJson` and `parseJson`. */
-export const allocateProducerIdsResponseShape: Shape = {
+export const allocateProducerIdsResponseShape: Shape<AllocateProducerIdsResponse> = {
   name: "AllocateProducerIdsResponse",
   minVersion: 0,
   maxVersion: 0,

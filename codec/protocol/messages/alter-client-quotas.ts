@@ -960,7 +960,7 @@ const alterClientQuotasRequestEntryDataShape: StructShape = {
 };
 
 /** Describes AlterClientQuotasRequest for `formatJson` and `parseJson`. */
-export const alterClientQuotasRequestShape: Shape = {
+export const alterClientQuotasRequestShape: Shape<AlterClientQuotasRequest> = {
   name: "AlterClientQuotasRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -999,7 +999,7 @@ const alterClientQuotasResponseEntryDataShape: StructShape = {
 };
 
 /** Describes AlterClientQuotasResponse for `formatJson` and `parseJson`. */
-export const alterClientQuotasResponseShape: Shape = {
+export const alterClientQuotasResponseShape: Shape<AlterClientQuotasResponse> = {
   name: "AlterClientQuotasResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -741,7 +741,7 @@ const alterConfigsRequestResourceShape: StructShape = {
 };
 
 /** Describes AlterConfigsRequest for `formatJson` and `parseJson`. */
-export const alterConfigsRequestShape: Shape = {
+export const alterConfigsRequestShape: Shape<AlterConfigsRequest> = {
   name: "AlterConfigsRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -768,7 +768,7 @@ const alterConfigsResponseResourceResponseShape: StructShape = {
 };
 
 /** Describes AlterConfigsResponse for `formatJson` and `parseJson`. */
-export const alterConfigsResponseShape: Shape = {
+export const alterConfigsResponseShape: Shape<AlterConfigsResponse> = {
   name: "AlterConfigsResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -942,7 +942,7 @@ const alterPartitionReassignmentsRequestReassignableTopicShape: StructShape = {
 };
 
 /** Describes AlterPartitionReassignmentsRequest for `formatJson` and `parseJson`. */
-export const alterPartitionReassignmentsRequestShape: Shape = {
+export const alterPartitionReassignmentsRequestShape: Shape<AlterPartitionReassignmentsRequest> = {
   name: "AlterPartitionReassignmentsRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -982,7 +982,9 @@ const alterPartitionReassignmentsResponseReassignableTopicResponseShape: StructS
 };
 
 /** Describes AlterPartitionReassignmentsResponse for `formatJson` and `parseJson`. */
-export const alterPartitionReassignmentsResponseShape: Shape = {
+export const alterPartitionReassignmentsResponseShape: Shape<
+  AlterPartitionReassignmentsResponse
+> = {
   name: "AlterPartitionReassignmentsResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -1210,7 +1210,7 @@ const alterPartitionRequestTopicDataShape: StructShape = {
 };
 
 /** Describes AlterPartitionRequest for `formatJson` and `parseJson`. */
-export const alterPartitionRequestShape: Shape = {
+export const alterPartitionRequestShape: Shape<AlterPartitionRequest> = {
   name: "AlterPartitionRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -1267,7 +1267,7 @@ const alterPartitionResponseTopicDataShape: StructShape = {
 };
 
 /** Describes AlterPartitionResponse for `formatJson` and `parseJson`. */
-export const alterPartitionResponseShape: Shape = {
+export const alterPartitionResponseShape: Shape<AlterPartitionResponse> = {
   name: "AlterPartitionResponse",
   minVersion: 0,
   maxVersion: 3,

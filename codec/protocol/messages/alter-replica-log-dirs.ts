@@ -781,7 +781,7 @@ const alterReplicaLogDirsRequestAlterReplicaLogDirShape: StructShape = {
 };
 
 /** Describes AlterReplicaLogDirsRequest for `formatJson` and `parseJson`. */
-export const alterReplicaLogDirsRequestShape: Shape = {
+export const alterReplicaLogDirsRequestShape: Shape<AlterReplicaLogDirsRequest> = {
   name: "AlterReplicaLogDirsRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -818,7 +818,7 @@ const alterReplicaLogDirsResponseAlterReplicaLogDirTopicResultShape: StructShape
 };
 
 /** Describes AlterReplicaLogDirsResponse for `formatJson` and `parseJson`. */
-export const alterReplicaLogDirsResponseShape: Shape = {
+export const alterReplicaLogDirsResponseShape: Shape<AlterReplicaLogDirsResponse> = {
   name: "AlterReplicaLogDirsResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -857,7 +857,7 @@ const alterShareGroupOffsetsRequestTopicShape: StructShape = {
 };
 
 /** Describes AlterShareGroupOffsetsRequest for `formatJson` and `parseJson`. */
-export const alterShareGroupOffsetsRequestShape: Shape = {
+export const alterShareGroupOffsetsRequestShape: Shape<AlterShareGroupOffsetsRequest> = {
   name: "AlterShareGroupOffsetsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -909,7 +909,7 @@ const alterShareGroupOffsetsResponseTopicShape: StructShape = {
 };
 
 /** Describes AlterShareGroupOffsetsResponse for `formatJson` and `parseJson`. */
-export const alterShareGroupOffsetsResponseShape: Shape = {
+export const alterShareGroupOffsetsResponseShape: Shape<AlterShareGroupOffsetsResponse> = {
   name: "AlterShareGroupOffsetsResponse",
   minVersion: 0,
   maxVersion: 0,

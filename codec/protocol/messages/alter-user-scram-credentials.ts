@@ -790,7 +790,7 @@ const alterUserScramCredentialsRequestScramCredentialUpsertionShape: StructShape
 };
 
 /** Describes AlterUserScramCredentialsRequest for `formatJson` and `parseJson`. */
-export const alterUserScramCredentialsRequestShape: Shape = {
+export const alterUserScramCredentialsRequestShape: Shape<AlterUserScramCredentialsRequest> = {
   name: "AlterUserScramCredentialsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -821,7 +821,7 @@ const alterUserScramCredentialsResponseResultShape: StructShape = {
 };
 
 /** Describes AlterUserScramCredentialsResponse for `formatJson` and `parseJson`. */
-export const alterUserScramCredentialsResponseShape: Shape = {
+export const alterUserScramCredentialsResponseShape: Shape<AlterUserScramCredentialsResponse> = {
   name: "AlterUserScramCredentialsResponse",
   minVersion: 0,
   maxVersion: 0,

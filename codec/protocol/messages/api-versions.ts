@@ -925,7 +925,7 @@ export const ApiVersionsServer: ServerApi<ApiVersionsRequest, ApiVersionsRespons
 };
 
 /** Describes ApiVersionsRequest for `formatJson` and `parseJson`. */
-export const apiVersionsRequestShape: Shape = {
+export const apiVersionsRequestShape: Shape<ApiVersionsRequest> = {
   name: "ApiVersionsRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -969,7 +969,7 @@ const apiVersionsResponseFinalizedFeatureKeyShape: StructShape = {
 };
 
 /** Describes ApiVersionsResponse for `formatJson` and `parseJson`. */
-export const apiVersionsResponseShape: Shape = {
+export const apiVersionsResponseShape: Shape<ApiVersionsResponse> = {
   name: "ApiVersionsResponse",
   minVersion: 0,
   maxVersion: 5,

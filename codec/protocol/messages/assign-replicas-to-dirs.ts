@@ -972,7 +972,7 @@ const assignReplicasToDirsRequestDirectoryDataShape: StructShape = {
 };
 
 /** Describes AssignReplicasToDirsRequest for `formatJson` and `parseJson`. */
-export const assignReplicasToDirsRequestShape: Shape = {
+export const assignReplicasToDirsRequestShape: Shape<AssignReplicasToDirsRequest> = {
   name: "AssignReplicasToDirsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -1030,7 +1030,7 @@ const assignReplicasToDirsResponseDirectoryDataShape: StructShape = {
 };
 
 /** Describes AssignReplicasToDirsResponse for `formatJson` and `parseJson`. */
-export const assignReplicasToDirsResponseShape: Shape = {
+export const assignReplicasToDirsResponseShape: Shape<AssignReplicasToDirsResponse> = {
   name: "AssignReplicasToDirsResponse",
   minVersion: 0,
   maxVersion: 0,

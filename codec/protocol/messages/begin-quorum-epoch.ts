@@ -1214,7 +1214,7 @@ const beginQuorumEpochRequestLeaderEndpointShape: StructShape = {
 };
 
 /** Describes BeginQuorumEpochRequest for `formatJson` and `parseJson`. */
-export const beginQuorumEpochRequestShape: Shape = {
+export const beginQuorumEpochRequestShape: Shape<BeginQuorumEpochRequest> = {
   name: "BeginQuorumEpochRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1284,7 +1284,7 @@ const beginQuorumEpochResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes BeginQuorumEpochResponse for `formatJson` and `parseJson`. */
-export const beginQuorumEpochResponseShape: Shape = {
+export const beginQuorumEpochResponseShape: Shape<BeginQuorumEpochResponse> = {
   name: "BeginQuorumEpochResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -166,7 +166,7 @@ function writeBeginTransactionRecord(w: Writer, m: BeginTransactionRecordInit): 
 }
 
 /** Describes BeginTransactionRecord for `formatJson` and `parseJson`. */
-export const beginTransactionRecordShape: Shape = {
+export const beginTransactionRecordShape: Shape<BeginTransactionRecord> = {
   name: "BeginTransactionRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -620,7 +620,7 @@ export const BrokerHeartbeatServer: ServerApi<
 };
 
 /** Describes BrokerHeartbeatRequest for `formatJson` and `parseJson`. */
-export const brokerHeartbeatRequestShape: Shape = {
+export const brokerHeartbeatRequestShape: Shape<BrokerHeartbeatRequest> = {
   name: "BrokerHeartbeatRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -650,7 +650,7 @@ export const brokerHeartbeatRequestShape: Shape = {
 };
 
 /** Describes BrokerHeartbeatResponse for `formatJson` and `parseJson`. */
-export const brokerHeartbeatResponseShape: Shape = {
+export const brokerHeartbeatResponseShape: Shape<BrokerHeartbeatResponse> = {
   name: "BrokerHeartbeatResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -357,7 +357,7 @@ function writeBrokerRegistrationChangeRecord(
 }
 
 /** Describes BrokerRegistrationChangeRecord for `formatJson` and `parseJson`. */
-export const brokerRegistrationChangeRecordShape: Shape = {
+export const brokerRegistrationChangeRecordShape: Shape<BrokerRegistrationChangeRecord> = {
   name: "BrokerRegistrationChangeRecord",
   minVersion: 0,
   maxVersion: 3,

@@ -900,7 +900,7 @@ const brokerRegistrationRequestFeatureShape: StructShape = {
 };
 
 /** Describes BrokerRegistrationRequest for `formatJson` and `parseJson`. */
-export const brokerRegistrationRequestShape: Shape = {
+export const brokerRegistrationRequestShape: Shape<BrokerRegistrationRequest> = {
   name: "BrokerRegistrationRequest",
   minVersion: 0,
   maxVersion: 4,
@@ -953,7 +953,7 @@ export const brokerRegistrationRequestShape: Shape = {
 };
 
 /** Describes BrokerRegistrationResponse for `formatJson` and `parseJson`. */
-export const brokerRegistrationResponseShape: Shape = {
+export const brokerRegistrationResponseShape: Shape<BrokerRegistrationResponse> = {
   name: "BrokerRegistrationResponse",
   minVersion: 0,
   maxVersion: 4,

@@ -132,7 +132,7 @@ function writeClearElrRecord(w: Writer, m: ClearElrRecordInit): void {
 }
 
 /** Describes ClearElrRecord for `formatJson` and `parseJson`. */
-export const clearElrRecordShape: Shape = {
+export const clearElrRecordShape: Shape<ClearElrRecord> = {
   name: "ClearElrRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -279,7 +279,7 @@ const clientQuotaRecordEntityDataShape: StructShape = {
 };
 
 /** Describes ClientQuotaRecord for `formatJson` and `parseJson`. */
-export const clientQuotaRecordShape: Shape = {
+export const clientQuotaRecordShape: Shape<ClientQuotaRecord> = {
   name: "ClientQuotaRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -190,7 +190,7 @@ function writeConfigRecord(w: Writer, m: ConfigRecordInit): void {
 }
 
 /** Describes ConfigRecord for `formatJson` and `parseJson`. */
-export const configRecordShape: Shape = {
+export const configRecordShape: Shape<ConfigRecord> = {
   name: "ConfigRecord",
   minVersion: 0,
   maxVersion: 0,

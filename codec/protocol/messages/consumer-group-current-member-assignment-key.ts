@@ -167,7 +167,9 @@ function writeConsumerGroupCurrentMemberAssignmentKey(
 }
 
 /** Describes ConsumerGroupCurrentMemberAssignmentKey for `formatJson` and `parseJson`. */
-export const consumerGroupCurrentMemberAssignmentKeyShape: Shape = {
+export const consumerGroupCurrentMemberAssignmentKeyShape: Shape<
+  ConsumerGroupCurrentMemberAssignmentKey
+> = {
   name: "ConsumerGroupCurrentMemberAssignmentKey",
   minVersion: 0,
   maxVersion: 0,

@@ -428,7 +428,9 @@ const consumerGroupCurrentMemberAssignmentValueTopicPartitionsShape: StructShape
 };
 
 /** Describes ConsumerGroupCurrentMemberAssignmentValue for `formatJson` and `parseJson`. */
-export const consumerGroupCurrentMemberAssignmentValueShape: Shape = {
+export const consumerGroupCurrentMemberAssignmentValueShape: Shape<
+  ConsumerGroupCurrentMemberAssignmentValue
+> = {
   name: "ConsumerGroupCurrentMemberAssignmentValue",
   minVersion: 0,
   maxVersion: 0,

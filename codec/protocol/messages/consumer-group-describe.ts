@@ -1112,7 +1112,7 @@ export const ConsumerGroupDescribeServer: ServerApi<
 };
 
 /** Describes ConsumerGroupDescribeRequest for `formatJson` and `parseJson`. */
-export const consumerGroupDescribeRequestShape: Shape = {
+export const consumerGroupDescribeRequestShape: Shape<ConsumerGroupDescribeRequest> = {
   name: "ConsumerGroupDescribeRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1220,7 +1220,7 @@ const consumerGroupDescribeResponseDescribedGroupShape: StructShape = {
 };
 
 /** Describes ConsumerGroupDescribeResponse for `formatJson` and `parseJson`. */
-export const consumerGroupDescribeResponseShape: Shape = {
+export const consumerGroupDescribeResponseShape: Shape<ConsumerGroupDescribeResponse> = {
   name: "ConsumerGroupDescribeResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -993,7 +993,7 @@ const consumerGroupHeartbeatRequestTopicPartitionsShape: StructShape = {
 };
 
 /** Describes ConsumerGroupHeartbeatRequest for `formatJson` and `parseJson`. */
-export const consumerGroupHeartbeatRequestShape: Shape = {
+export const consumerGroupHeartbeatRequestShape: Shape<ConsumerGroupHeartbeatRequest> = {
   name: "ConsumerGroupHeartbeatRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1071,7 +1071,7 @@ const consumerGroupHeartbeatResponseAssignmentShape: StructShape = {
 };
 
 /** Describes ConsumerGroupHeartbeatResponse for `formatJson` and `parseJson`. */
-export const consumerGroupHeartbeatResponseShape: Shape = {
+export const consumerGroupHeartbeatResponseShape: Shape<ConsumerGroupHeartbeatResponse> = {
   name: "ConsumerGroupHeartbeatResponse",
   minVersion: 0,
   maxVersion: 1,

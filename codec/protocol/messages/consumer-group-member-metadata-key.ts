@@ -165,7 +165,7 @@ function writeConsumerGroupMemberMetadataKey(
 }
 
 /** Describes ConsumerGroupMemberMetadataKey for `formatJson` and `parseJson`. */
-export const consumerGroupMemberMetadataKeyShape: Shape = {
+export const consumerGroupMemberMetadataKeyShape: Shape<ConsumerGroupMemberMetadataKey> = {
   name: "ConsumerGroupMemberMetadataKey",
   minVersion: 0,
   maxVersion: 0,

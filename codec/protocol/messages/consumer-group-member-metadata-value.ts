@@ -586,7 +586,7 @@ const consumerGroupMemberMetadataValueClassicMemberMetadataShape: StructShape = 
 };
 
 /** Describes ConsumerGroupMemberMetadataValue for `formatJson` and `parseJson`. */
-export const consumerGroupMemberMetadataValueShape: Shape = {
+export const consumerGroupMemberMetadataValueShape: Shape<ConsumerGroupMemberMetadataValue> = {
   name: "ConsumerGroupMemberMetadataValue",
   minVersion: 0,
   maxVersion: 0,

@@ -140,7 +140,7 @@ function writeConsumerGroupMetadataKey(w: Writer, m: ConsumerGroupMetadataKeyIni
 }
 
 /** Describes ConsumerGroupMetadataKey for `formatJson` and `parseJson`. */
-export const consumerGroupMetadataKeyShape: Shape = {
+export const consumerGroupMetadataKeyShape: Shape<ConsumerGroupMetadataKey> = {
   name: "ConsumerGroupMetadataKey",
   minVersion: 0,
   maxVersion: 0,

@@ -200,7 +200,7 @@ function writeConsumerGroupMetadataValue(w: Writer, m: ConsumerGroupMetadataValu
 }
 
 /** Describes ConsumerGroupMetadataValue for `formatJson` and `parseJson`. */
-export const consumerGroupMetadataValueShape: Shape = {
+export const consumerGroupMetadataValueShape: Shape<ConsumerGroupMetadataValue> = {
   name: "ConsumerGroupMetadataValue",
   minVersion: 0,
   maxVersion: 0,

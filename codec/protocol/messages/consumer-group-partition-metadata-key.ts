@@ -146,7 +146,7 @@ function writeConsumerGroupPartitionMetadataKey(
 }
 
 /** Describes ConsumerGroupPartitionMetadataKey for `formatJson` and `parseJson`. */
-export const consumerGroupPartitionMetadataKeyShape: Shape = {
+export const consumerGroupPartitionMetadataKeyShape: Shape<ConsumerGroupPartitionMetadataKey> = {
   name: "ConsumerGroupPartitionMetadataKey",
   minVersion: 0,
   maxVersion: 0,

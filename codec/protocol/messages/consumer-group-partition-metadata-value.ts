@@ -407,7 +407,9 @@ const consumerGroupPartitionMetadataValueTopicMetadataShape: StructShape = {
 };
 
 /** Describes ConsumerGroupPartitionMetadataValue for `formatJson` and `parseJson`. */
-export const consumerGroupPartitionMetadataValueShape: Shape = {
+export const consumerGroupPartitionMetadataValueShape: Shape<
+  ConsumerGroupPartitionMetadataValue
+> = {
   name: "ConsumerGroupPartitionMetadataValue",
   minVersion: 0,
   maxVersion: 0,

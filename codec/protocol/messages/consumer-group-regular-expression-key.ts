@@ -165,7 +165,7 @@ function writeConsumerGroupRegularExpressionKey(
 }
 
 /** Describes ConsumerGroupRegularExpressionKey for `formatJson` and `parseJson`. */
-export const consumerGroupRegularExpressionKeyShape: Shape = {
+export const consumerGroupRegularExpressionKeyShape: Shape<ConsumerGroupRegularExpressionKey> = {
   name: "ConsumerGroupRegularExpressionKey",
   minVersion: 0,
   maxVersion: 0,

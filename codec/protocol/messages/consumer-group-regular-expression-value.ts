@@ -207,7 +207,9 @@ function writeConsumerGroupRegularExpressionValue(
 }
 
 /** Describes ConsumerGroupRegularExpressionValue for `formatJson` and `parseJson`. */
-export const consumerGroupRegularExpressionValueShape: Shape = {
+export const consumerGroupRegularExpressionValueShape: Shape<
+  ConsumerGroupRegularExpressionValue
+> = {
   name: "ConsumerGroupRegularExpressionValue",
   minVersion: 0,
   maxVersion: 0,

@@ -167,7 +167,9 @@ function writeConsumerGroupTargetAssignmentMemberKey(
 }
 
 /** Describes ConsumerGroupTargetAssignmentMemberKey for `formatJson` and `parseJson`. */
-export const consumerGroupTargetAssignmentMemberKeyShape: Shape = {
+export const consumerGroupTargetAssignmentMemberKeyShape: Shape<
+  ConsumerGroupTargetAssignmentMemberKey
+> = {
   name: "ConsumerGroupTargetAssignmentMemberKey",
   minVersion: 0,
   maxVersion: 0,

@@ -259,7 +259,9 @@ const consumerGroupTargetAssignmentMemberValueTopicPartitionShape: StructShape =
 };
 
 /** Describes ConsumerGroupTargetAssignmentMemberValue for `formatJson` and `parseJson`. */
-export const consumerGroupTargetAssignmentMemberValueShape: Shape = {
+export const consumerGroupTargetAssignmentMemberValueShape: Shape<
+  ConsumerGroupTargetAssignmentMemberValue
+> = {
   name: "ConsumerGroupTargetAssignmentMemberValue",
   minVersion: 0,
   maxVersion: 0,

@@ -148,7 +148,9 @@ function writeConsumerGroupTargetAssignmentMetadataKey(
 }
 
 /** Describes ConsumerGroupTargetAssignmentMetadataKey for `formatJson` and `parseJson`. */
-export const consumerGroupTargetAssignmentMetadataKeyShape: Shape = {
+export const consumerGroupTargetAssignmentMetadataKeyShape: Shape<
+  ConsumerGroupTargetAssignmentMetadataKey
+> = {
   name: "ConsumerGroupTargetAssignmentMetadataKey",
   minVersion: 0,
   maxVersion: 0,

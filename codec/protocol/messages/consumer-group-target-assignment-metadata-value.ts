@@ -205,7 +205,9 @@ function writeConsumerGroupTargetAssignmentMetadataValue(
 }
 
 /** Describes ConsumerGroupTargetAssignmentMetadataValue for `formatJson` and `parseJson`. */
-export const consumerGroupTargetAssignmentMetadataValueShape: Shape = {
+export const consumerGroupTargetAssignmentMetadataValueShape: Shape<
+  ConsumerGroupTargetAssignmentMetadataValue
+> = {
   name: "ConsumerGroupTargetAssignmentMetadataValue",
   minVersion: 0,
   maxVersion: 0,

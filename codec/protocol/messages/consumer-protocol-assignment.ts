@@ -270,7 +270,7 @@ const consumerProtocolAssignmentTopicPartitionShape: StructShape = {
 };
 
 /** Describes ConsumerProtocolAssignment for `formatJson` and `parseJson`. */
-export const consumerProtocolAssignmentShape: Shape = {
+export const consumerProtocolAssignmentShape: Shape<ConsumerProtocolAssignment> = {
   name: "ConsumerProtocolAssignment",
   minVersion: 0,
   maxVersion: 3,

@@ -369,7 +369,7 @@ const consumerProtocolSubscriptionTopicPartitionShape: StructShape = {
 };
 
 /** Describes ConsumerProtocolSubscription for `formatJson` and `parseJson`. */
-export const consumerProtocolSubscriptionShape: Shape = {
+export const consumerProtocolSubscriptionShape: Shape<ConsumerProtocolSubscription> = {
   name: "ConsumerProtocolSubscription",
   minVersion: 0,
   maxVersion: 3,

@@ -138,7 +138,7 @@ function writeControlRecordTypeSchema(w: Writer, m: ControlRecordTypeSchemaInit)
 }
 
 /** Describes ControlRecordTypeSchema for `formatJson` and `parseJson`. */
-export const controlRecordTypeSchemaShape: Shape = {
+export const controlRecordTypeSchemaShape: Shape<ControlRecordTypeSchema> = {
   name: "ControlRecordTypeSchema",
   minVersion: 0,
   maxVersion: 0,

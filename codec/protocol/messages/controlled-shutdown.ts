@@ -486,7 +486,7 @@ export const ControlledShutdownServer: ServerApi<
 };
 
 /** Describes ControlledShutdownRequest for `formatJson` and `parseJson`. */
-export const controlledShutdownRequestShape: Shape = {
+export const controlledShutdownRequestShape: Shape<ControlledShutdownRequest> = {
   name: "ControlledShutdownRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -510,7 +510,7 @@ const controlledShutdownResponseRemainingPartitionShape: StructShape = {
 };
 
 /** Describes ControlledShutdownResponse for `formatJson` and `parseJson`. */
-export const controlledShutdownResponseShape: Shape = {
+export const controlledShutdownResponseShape: Shape<ControlledShutdownResponse> = {
   name: "ControlledShutdownResponse",
   minVersion: 0,
   maxVersion: 3,

@@ -734,7 +734,7 @@ const controllerRegistrationRequestFeatureShape: StructShape = {
 };
 
 /** Describes ControllerRegistrationRequest for `formatJson` and `parseJson`. */
-export const controllerRegistrationRequestShape: Shape = {
+export const controllerRegistrationRequestShape: Shape<ControllerRegistrationRequest> = {
   name: "ControllerRegistrationRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -762,7 +762,7 @@ export const controllerRegistrationRequestShape: Shape = {
 };
 
 /** Describes ControllerRegistrationResponse for `formatJson` and `parseJson`. */
-export const controllerRegistrationResponseShape: Shape = {
+export const controllerRegistrationResponseShape: Shape<ControllerRegistrationResponse> = {
   name: "ControllerRegistrationResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -653,7 +653,7 @@ const createAclsRequestAclCreationShape: StructShape = {
 };
 
 /** Describes CreateAclsRequest for `formatJson` and `parseJson`. */
-export const createAclsRequestShape: Shape = {
+export const createAclsRequestShape: Shape<CreateAclsRequest> = {
   name: "CreateAclsRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -677,7 +677,7 @@ const createAclsResponseAclCreationResultShape: StructShape = {
 };
 
 /** Describes CreateAclsResponse for `formatJson` and `parseJson`. */
-export const createAclsResponseShape: Shape = {
+export const createAclsResponseShape: Shape<CreateAclsResponse> = {
   name: "CreateAclsResponse",
   minVersion: 0,
   maxVersion: 3,

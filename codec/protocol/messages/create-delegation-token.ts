@@ -780,7 +780,7 @@ const createDelegationTokenRequestCreatableRenewersShape: StructShape = {
 };
 
 /** Describes CreateDelegationTokenRequest for `formatJson` and `parseJson`. */
-export const createDelegationTokenRequestShape: Shape = {
+export const createDelegationTokenRequestShape: Shape<CreateDelegationTokenRequest> = {
   name: "CreateDelegationTokenRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -799,7 +799,7 @@ export const createDelegationTokenRequestShape: Shape = {
 };
 
 /** Describes CreateDelegationTokenResponse for `formatJson` and `parseJson`. */
-export const createDelegationTokenResponseShape: Shape = {
+export const createDelegationTokenResponseShape: Shape<CreateDelegationTokenResponse> = {
   name: "CreateDelegationTokenResponse",
   minVersion: 0,
   maxVersion: 3,

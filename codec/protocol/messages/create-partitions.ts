@@ -769,7 +769,7 @@ const createPartitionsRequestTopicShape: StructShape = {
 };
 
 /** Describes CreatePartitionsRequest for `formatJson` and `parseJson`. */
-export const createPartitionsRequestShape: Shape = {
+export const createPartitionsRequestShape: Shape<CreatePartitionsRequest> = {
   name: "CreatePartitionsRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -802,7 +802,7 @@ const createPartitionsResponseTopicResultShape: StructShape = {
 };
 
 /** Describes CreatePartitionsResponse for `formatJson` and `parseJson`. */
-export const createPartitionsResponseShape: Shape = {
+export const createPartitionsResponseShape: Shape<CreatePartitionsResponse> = {
   name: "CreatePartitionsResponse",
   minVersion: 0,
   maxVersion: 3,

@@ -1233,7 +1233,7 @@ const createTopicsRequestCreatableTopicShape: StructShape = {
 };
 
 /** Describes CreateTopicsRequest for `formatJson` and `parseJson`. */
-export const createTopicsRequestShape: Shape = {
+export const createTopicsRequestShape: Shape<CreateTopicsRequest> = {
   name: "CreateTopicsRequest",
   minVersion: 0,
   maxVersion: 7,
@@ -1301,7 +1301,7 @@ const createTopicsResponseCreatableTopicResultShape: StructShape = {
 };
 
 /** Describes CreateTopicsResponse for `formatJson` and `parseJson`. */
-export const createTopicsResponseShape: Shape = {
+export const createTopicsResponseShape: Shape<CreateTopicsResponse> = {
   name: "CreateTopicsResponse",
   minVersion: 0,
   maxVersion: 7,

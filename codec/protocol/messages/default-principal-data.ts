@@ -172,7 +172,7 @@ function writeDefaultPrincipalData(w: Writer, m: DefaultPrincipalDataInit): void
 }
 
 /** Describes DefaultPrincipalData for `formatJson` and `parseJson`. */
-export const defaultPrincipalDataShape: Shape = {
+export const defaultPrincipalDataShape: Shape<DefaultPrincipalData> = {
   name: "DefaultPrincipalData",
   minVersion: 0,
   maxVersion: 0,

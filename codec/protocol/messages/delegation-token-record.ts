@@ -279,7 +279,7 @@ function writeDelegationTokenRecord(w: Writer, m: DelegationTokenRecordInit): vo
 }
 
 /** Describes DelegationTokenRecord for `formatJson` and `parseJson`. */
-export const delegationTokenRecordShape: Shape = {
+export const delegationTokenRecordShape: Shape<DelegationTokenRecord> = {
   name: "DelegationTokenRecord",
   minVersion: 0,
   maxVersion: 0,

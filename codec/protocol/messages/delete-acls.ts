@@ -935,7 +935,7 @@ const deleteAclsRequestFilterShape: StructShape = {
 };
 
 /** Describes DeleteAclsRequest for `formatJson` and `parseJson`. */
-export const deleteAclsRequestShape: Shape = {
+export const deleteAclsRequestShape: Shape<DeleteAclsRequest> = {
   name: "DeleteAclsRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -980,7 +980,7 @@ const deleteAclsResponseFilterResultShape: StructShape = {
 };
 
 /** Describes DeleteAclsResponse for `formatJson` and `parseJson`. */
-export const deleteAclsResponseShape: Shape = {
+export const deleteAclsResponseShape: Shape<DeleteAclsResponse> = {
   name: "DeleteAclsResponse",
   minVersion: 0,
   maxVersion: 3,

@@ -454,7 +454,7 @@ export const DeleteGroupsServer: ServerApi<DeleteGroupsRequest, DeleteGroupsResp
 };
 
 /** Describes DeleteGroupsRequest for `formatJson` and `parseJson`. */
-export const deleteGroupsRequestShape: Shape = {
+export const deleteGroupsRequestShape: Shape<DeleteGroupsRequest> = {
   name: "DeleteGroupsRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -486,7 +486,7 @@ const deleteGroupsResponseDeletableGroupResultShape: StructShape = {
 };
 
 /** Describes DeleteGroupsResponse for `formatJson` and `parseJson`. */
-export const deleteGroupsResponseShape: Shape = {
+export const deleteGroupsResponseShape: Shape<DeleteGroupsResponse> = {
   name: "DeleteGroupsResponse",
   minVersion: 0,
   maxVersion: 3,

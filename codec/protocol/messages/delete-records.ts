@@ -790,7 +790,7 @@ const deleteRecordsRequestTopicShape: StructShape = {
 };
 
 /** Describes DeleteRecordsRequest for `formatJson` and `parseJson`. */
-export const deleteRecordsRequestShape: Shape = {
+export const deleteRecordsRequestShape: Shape<DeleteRecordsRequest> = {
   name: "DeleteRecordsRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -829,7 +829,7 @@ const deleteRecordsResponseTopicResultShape: StructShape = {
 };
 
 /** Describes DeleteRecordsResponse for `formatJson` and `parseJson`. */
-export const deleteRecordsResponseShape: Shape = {
+export const deleteRecordsResponseShape: Shape<DeleteRecordsResponse> = {
   name: "DeleteRecordsResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -662,7 +662,7 @@ const deleteShareGroupOffsetsRequestTopicShape: StructShape = {
 };
 
 /** Describes DeleteShareGroupOffsetsRequest for `formatJson` and `parseJson`. */
-export const deleteShareGroupOffsetsRequestShape: Shape = {
+export const deleteShareGroupOffsetsRequestShape: Shape<DeleteShareGroupOffsetsRequest> = {
   name: "DeleteShareGroupOffsetsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -701,7 +701,7 @@ const deleteShareGroupOffsetsResponseTopicShape: StructShape = {
 };
 
 /** Describes DeleteShareGroupOffsetsResponse for `formatJson` and `parseJson`. */
-export const deleteShareGroupOffsetsResponseShape: Shape = {
+export const deleteShareGroupOffsetsResponseShape: Shape<DeleteShareGroupOffsetsResponse> = {
   name: "DeleteShareGroupOffsetsResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -740,7 +740,7 @@ const deleteShareGroupStateRequestDeleteStateDataShape: StructShape = {
 };
 
 /** Describes DeleteShareGroupStateRequest for `formatJson` and `parseJson`. */
-export const deleteShareGroupStateRequestShape: Shape = {
+export const deleteShareGroupStateRequestShape: Shape<DeleteShareGroupStateRequest> = {
   name: "DeleteShareGroupStateRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -785,7 +785,7 @@ const deleteShareGroupStateResponseDeleteStateResultShape: StructShape = {
 };
 
 /** Describes DeleteShareGroupStateResponse for `formatJson` and `parseJson`. */
-export const deleteShareGroupStateResponseShape: Shape = {
+export const deleteShareGroupStateResponseShape: Shape<DeleteShareGroupStateResponse> = {
   name: "DeleteShareGroupStateResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -661,7 +661,7 @@ const deleteTopicsRequestDeleteTopicStateShape: StructShape = {
 };
 
 /** Describes DeleteTopicsRequest for `formatJson` and `parseJson`. */
-export const deleteTopicsRequestShape: Shape = {
+export const deleteTopicsRequestShape: Shape<DeleteTopicsRequest> = {
   name: "DeleteTopicsRequest",
   minVersion: 0,
   maxVersion: 6,
@@ -708,7 +708,7 @@ const deleteTopicsResponseDeletableTopicResultShape: StructShape = {
 };
 
 /** Describes DeleteTopicsResponse for `formatJson` and `parseJson`. */
-export const deleteTopicsResponseShape: Shape = {
+export const deleteTopicsResponseShape: Shape<DeleteTopicsResponse> = {
   name: "DeleteTopicsResponse",
   minVersion: 0,
   maxVersion: 6,

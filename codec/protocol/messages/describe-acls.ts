@@ -798,7 +798,7 @@ export const DescribeAclsServer: ServerApi<DescribeAclsRequest, DescribeAclsResp
 };
 
 /** Describes DescribeAclsRequest for `formatJson` and `parseJson`. */
-export const describeAclsRequestShape: Shape = {
+export const describeAclsRequestShape: Shape<DescribeAclsRequest> = {
   name: "DescribeAclsRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -838,7 +838,7 @@ const describeAclsResponseResourceShape: StructShape = {
 };
 
 /** Describes DescribeAclsResponse for `formatJson` and `parseJson`. */
-export const describeAclsResponseShape: Shape = {
+export const describeAclsResponseShape: Shape<DescribeAclsResponse> = {
   name: "DescribeAclsResponse",
   minVersion: 0,
   maxVersion: 3,

@@ -862,7 +862,7 @@ const describeClientQuotasRequestComponentDataShape: StructShape = {
 };
 
 /** Describes DescribeClientQuotasRequest for `formatJson` and `parseJson`. */
-export const describeClientQuotasRequestShape: Shape = {
+export const describeClientQuotasRequestShape: Shape<DescribeClientQuotasRequest> = {
   name: "DescribeClientQuotasRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -912,7 +912,7 @@ const describeClientQuotasResponseEntryDataShape: StructShape = {
 };
 
 /** Describes DescribeClientQuotasResponse for `formatJson` and `parseJson`. */
-export const describeClientQuotasResponseShape: Shape = {
+export const describeClientQuotasResponseShape: Shape<DescribeClientQuotasResponse> = {
   name: "DescribeClientQuotasResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -767,7 +767,7 @@ export const DescribeClusterServer: ServerApi<
 };
 
 /** Describes DescribeClusterRequest for `formatJson` and `parseJson`. */
-export const describeClusterRequestShape: Shape = {
+export const describeClusterRequestShape: Shape<DescribeClusterRequest> = {
   name: "DescribeClusterRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -798,7 +798,7 @@ const describeClusterResponseBrokerShape: StructShape = {
 };
 
 /** Describes DescribeClusterResponse for `formatJson` and `parseJson`. */
-export const describeClusterResponseShape: Shape = {
+export const describeClusterResponseShape: Shape<DescribeClusterResponse> = {
   name: "DescribeClusterResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -1094,7 +1094,7 @@ const describeConfigsRequestResourceShape: StructShape = {
 };
 
 /** Describes DescribeConfigsRequest for `formatJson` and `parseJson`. */
-export const describeConfigsRequestShape: Shape = {
+export const describeConfigsRequestShape: Shape<DescribeConfigsRequest> = {
   name: "DescribeConfigsRequest",
   minVersion: 0,
   maxVersion: 4,
@@ -1164,7 +1164,7 @@ const describeConfigsResponseResultShape: StructShape = {
 };
 
 /** Describes DescribeConfigsResponse for `formatJson` and `parseJson`. */
-export const describeConfigsResponseShape: Shape = {
+export const describeConfigsResponseShape: Shape<DescribeConfigsResponse> = {
   name: "DescribeConfigsResponse",
   minVersion: 0,
   maxVersion: 4,

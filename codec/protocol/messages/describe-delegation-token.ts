@@ -890,7 +890,7 @@ const describeDelegationTokenRequestOwnerShape: StructShape = {
 };
 
 /** Describes DescribeDelegationTokenRequest for `formatJson` and `parseJson`. */
-export const describeDelegationTokenRequestShape: Shape = {
+export const describeDelegationTokenRequestShape: Shape<DescribeDelegationTokenRequest> = {
   name: "DescribeDelegationTokenRequest",
   minVersion: 0,
   maxVersion: 3,
@@ -935,7 +935,7 @@ const describeDelegationTokenResponseDescribedDelegationTokenShape: StructShape 
 };
 
 /** Describes DescribeDelegationTokenResponse for `formatJson` and `parseJson`. */
-export const describeDelegationTokenResponseShape: Shape = {
+export const describeDelegationTokenResponseShape: Shape<DescribeDelegationTokenResponse> = {
   name: "DescribeDelegationTokenResponse",
   minVersion: 0,
   maxVersion: 3,

@@ -812,7 +812,7 @@ export const DescribeGroupsServer: ServerApi<DescribeGroupsRequest, DescribeGrou
 };
 
 /** Describes DescribeGroupsRequest for `formatJson` and `parseJson`. */
-export const describeGroupsRequestShape: Shape = {
+export const describeGroupsRequestShape: Shape<DescribeGroupsRequest> = {
   name: "DescribeGroupsRequest",
   minVersion: 0,
   maxVersion: 6,
@@ -873,7 +873,7 @@ const describeGroupsResponseDescribedGroupShape: StructShape = {
 };
 
 /** Describes DescribeGroupsResponse for `formatJson` and `parseJson`. */
-export const describeGroupsResponseShape: Shape = {
+export const describeGroupsResponseShape: Shape<DescribeGroupsResponse> = {
   name: "DescribeGroupsResponse",
   minVersion: 0,
   maxVersion: 6,

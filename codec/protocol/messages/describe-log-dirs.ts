@@ -922,7 +922,7 @@ const describeLogDirsRequestDescribableLogDirTopicShape: StructShape = {
 };
 
 /** Describes DescribeLogDirsRequest for `formatJson` and `parseJson`. */
-export const describeLogDirsRequestShape: Shape = {
+export const describeLogDirsRequestShape: Shape<DescribeLogDirsRequest> = {
   name: "DescribeLogDirsRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -978,7 +978,7 @@ const describeLogDirsResponseResultShape: StructShape = {
 };
 
 /** Describes DescribeLogDirsResponse for `formatJson` and `parseJson`. */
-export const describeLogDirsResponseShape: Shape = {
+export const describeLogDirsResponseShape: Shape<DescribeLogDirsResponse> = {
   name: "DescribeLogDirsResponse",
   minVersion: 0,
   maxVersion: 5,

@@ -855,7 +855,7 @@ const describeProducersRequestTopicRequestShape: StructShape = {
 };
 
 /** Describes DescribeProducersRequest for `formatJson` and `parseJson`. */
-export const describeProducersRequestShape: Shape = {
+export const describeProducersRequestShape: Shape<DescribeProducersRequest> = {
   name: "DescribeProducersRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -917,7 +917,7 @@ const describeProducersResponseTopicResponseShape: StructShape = {
 };
 
 /** Describes DescribeProducersResponse for `formatJson` and `parseJson`. */
-export const describeProducersResponseShape: Shape = {
+export const describeProducersResponseShape: Shape<DescribeProducersResponse> = {
   name: "DescribeProducersResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -1230,7 +1230,7 @@ const describeQuorumRequestTopicDataShape: StructShape = {
 };
 
 /** Describes DescribeQuorumRequest for `formatJson` and `parseJson`. */
-export const describeQuorumRequestShape: Shape = {
+export const describeQuorumRequestShape: Shape<DescribeQuorumRequest> = {
   name: "DescribeQuorumRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -1334,7 +1334,7 @@ const describeQuorumResponseNodeShape: StructShape = {
 };
 
 /** Describes DescribeQuorumResponse for `formatJson` and `parseJson`. */
-export const describeQuorumResponseShape: Shape = {
+export const describeQuorumResponseShape: Shape<DescribeQuorumResponse> = {
   name: "DescribeQuorumResponse",
   minVersion: 0,
   maxVersion: 2,

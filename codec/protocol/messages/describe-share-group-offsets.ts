@@ -1049,7 +1049,7 @@ const describeShareGroupOffsetsRequestGroupShape: StructShape = {
 };
 
 /** Describes DescribeShareGroupOffsetsRequest for `formatJson` and `parseJson`. */
-export const describeShareGroupOffsetsRequestShape: Shape = {
+export const describeShareGroupOffsetsRequestShape: Shape<DescribeShareGroupOffsetsRequest> = {
   name: "DescribeShareGroupOffsetsRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1118,7 +1118,7 @@ const describeShareGroupOffsetsResponseGroupShape: StructShape = {
 };
 
 /** Describes DescribeShareGroupOffsetsResponse for `formatJson` and `parseJson`. */
-export const describeShareGroupOffsetsResponseShape: Shape = {
+export const describeShareGroupOffsetsResponseShape: Shape<DescribeShareGroupOffsetsResponse> = {
   name: "DescribeShareGroupOffsetsResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -1143,7 +1143,7 @@ const describeTopicPartitionsRequestCursorShape: StructShape = {
 };
 
 /** Describes DescribeTopicPartitionsRequest for `formatJson` and `parseJson`. */
-export const describeTopicPartitionsRequestShape: Shape = {
+export const describeTopicPartitionsRequestShape: Shape<DescribeTopicPartitionsRequest> = {
   name: "DescribeTopicPartitionsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -1247,7 +1247,7 @@ const describeTopicPartitionsResponseCursorShape: StructShape = {
 };
 
 /** Describes DescribeTopicPartitionsResponse for `formatJson` and `parseJson`. */
-export const describeTopicPartitionsResponseShape: Shape = {
+export const describeTopicPartitionsResponseShape: Shape<DescribeTopicPartitionsResponse> = {
   name: "DescribeTopicPartitionsResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -677,7 +677,7 @@ export const DescribeTransactionsServer: ServerApi<
 };
 
 /** Describes DescribeTransactionsRequest for `formatJson` and `parseJson`. */
-export const describeTransactionsRequestShape: Shape = {
+export const describeTransactionsRequestShape: Shape<DescribeTransactionsRequest> = {
   name: "DescribeTransactionsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -725,7 +725,7 @@ const describeTransactionsResponseTransactionStateShape: StructShape = {
 };
 
 /** Describes DescribeTransactionsResponse for `formatJson` and `parseJson`. */
-export const describeTransactionsResponseShape: Shape = {
+export const describeTransactionsResponseShape: Shape<DescribeTransactionsResponse> = {
   name: "DescribeTransactionsResponse",
   minVersion: 0,
   maxVersion: 0,

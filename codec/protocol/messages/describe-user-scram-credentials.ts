@@ -726,7 +726,9 @@ const describeUserScramCredentialsRequestUserNameShape: StructShape = {
 };
 
 /** Describes DescribeUserScramCredentialsRequest for `formatJson` and `parseJson`. */
-export const describeUserScramCredentialsRequestShape: Shape = {
+export const describeUserScramCredentialsRequestShape: Shape<
+  DescribeUserScramCredentialsRequest
+> = {
   name: "DescribeUserScramCredentialsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -765,7 +767,9 @@ const describeUserScramCredentialsResponseResultShape: StructShape = {
 };
 
 /** Describes DescribeUserScramCredentialsResponse for `formatJson` and `parseJson`. */
-export const describeUserScramCredentialsResponseShape: Shape = {
+export const describeUserScramCredentialsResponseShape: Shape<
+  DescribeUserScramCredentialsResponse
+> = {
   name: "DescribeUserScramCredentialsResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -731,7 +731,7 @@ const electLeadersRequestTopicPartitionsShape: StructShape = {
 };
 
 /** Describes ElectLeadersRequest for `formatJson` and `parseJson`. */
-export const electLeadersRequestShape: Shape = {
+export const electLeadersRequestShape: Shape<ElectLeadersRequest> = {
   name: "ElectLeadersRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -772,7 +772,7 @@ const electLeadersResponseReplicaElectionResultShape: StructShape = {
 };
 
 /** Describes ElectLeadersResponse for `formatJson` and `parseJson`. */
-export const electLeadersResponseShape: Shape = {
+export const electLeadersResponseShape: Shape<ElectLeadersResponse> = {
   name: "ElectLeadersResponse",
   minVersion: 0,
   maxVersion: 2,

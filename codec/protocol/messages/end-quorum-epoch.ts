@@ -1319,7 +1319,7 @@ const endQuorumEpochRequestLeaderEndpointShape: StructShape = {
 };
 
 /** Describes EndQuorumEpochRequest for `formatJson` and `parseJson`. */
-export const endQuorumEpochRequestShape: Shape = {
+export const endQuorumEpochRequestShape: Shape<EndQuorumEpochRequest> = {
   name: "EndQuorumEpochRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1381,7 +1381,7 @@ const endQuorumEpochResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes EndQuorumEpochResponse for `formatJson` and `parseJson`. */
-export const endQuorumEpochResponseShape: Shape = {
+export const endQuorumEpochResponseShape: Shape<EndQuorumEpochResponse> = {
   name: "EndQuorumEpochResponse",
   minVersion: 0,
   maxVersion: 1,

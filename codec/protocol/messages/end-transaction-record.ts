@@ -112,7 +112,7 @@ function writeEndTransactionRecord(w: Writer, m: EndTransactionRecordInit): void
 }
 
 /** Describes EndTransactionRecord for `formatJson` and `parseJson`. */
-export const endTransactionRecordShape: Shape = {
+export const endTransactionRecordShape: Shape<EndTransactionRecord> = {
   name: "EndTransactionRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -124,7 +124,7 @@ function writeEndTxnMarker(w: Writer, m: EndTxnMarkerInit): void {
 }
 
 /** Describes EndTxnMarker for `formatJson` and `parseJson`. */
-export const endTxnMarkerShape: Shape = {
+export const endTxnMarkerShape: Shape<EndTxnMarker> = {
   name: "EndTxnMarker",
   minVersion: 0,
   maxVersion: 0,

@@ -440,7 +440,7 @@ export const EndTxnServer: ServerApi<EndTxnRequest, EndTxnResponseInit> = {
 };
 
 /** Describes EndTxnRequest for `formatJson` and `parseJson`. */
-export const endTxnRequestShape: Shape = {
+export const endTxnRequestShape: Shape<EndTxnRequest> = {
   name: "EndTxnRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -465,7 +465,7 @@ export const endTxnRequestShape: Shape = {
 };
 
 /** Describes EndTxnResponse for `formatJson` and `parseJson`. */
-export const endTxnResponseShape: Shape = {
+export const endTxnResponseShape: Shape<EndTxnResponse> = {
   name: "EndTxnResponse",
   minVersion: 0,
   maxVersion: 5,

@@ -345,7 +345,7 @@ export const EnvelopeServer: ServerApi<EnvelopeRequest, EnvelopeResponseInit> = 
 };
 
 /** Describes EnvelopeRequest for `formatJson` and `parseJson`. */
-export const envelopeRequestShape: Shape = {
+export const envelopeRequestShape: Shape<EnvelopeRequest> = {
   name: "EnvelopeRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -363,7 +363,7 @@ export const envelopeRequestShape: Shape = {
 };
 
 /** Describes EnvelopeResponse for `formatJson` and `parseJson`. */
-export const envelopeResponseShape: Shape = {
+export const envelopeResponseShape: Shape<EnvelopeResponse> = {
   name: "EnvelopeResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -412,7 +412,7 @@ export const ExpireDelegationTokenServer: ServerApi<
 };
 
 /** Describes ExpireDelegationTokenRequest for `formatJson` and `parseJson`. */
-export const expireDelegationTokenRequestShape: Shape = {
+export const expireDelegationTokenRequestShape: Shape<ExpireDelegationTokenRequest> = {
   name: "ExpireDelegationTokenRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -423,7 +423,7 @@ export const expireDelegationTokenRequestShape: Shape = {
 };
 
 /** Describes ExpireDelegationTokenResponse for `formatJson` and `parseJson`. */
-export const expireDelegationTokenResponseShape: Shape = {
+export const expireDelegationTokenResponseShape: Shape<ExpireDelegationTokenResponse> = {
   name: "ExpireDelegationTokenResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -153,7 +153,7 @@ function writeFeatureLevelRecord(w: Writer, m: FeatureLevelRecordInit): void {
 }
 
 /** Describes FeatureLevelRecord for `formatJson` and `parseJson`. */
-export const featureLevelRecordShape: Shape = {
+export const featureLevelRecordShape: Shape<FeatureLevelRecord> = {
   name: "FeatureLevelRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -149,7 +149,7 @@ function writeFenceBrokerRecord(w: Writer, m: FenceBrokerRecordInit): void {
 }
 
 /** Describes FenceBrokerRecord for `formatJson` and `parseJson`. */
-export const fenceBrokerRecordShape: Shape = {
+export const fenceBrokerRecordShape: Shape<FenceBrokerRecord> = {
   name: "FenceBrokerRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -1473,7 +1473,7 @@ const fetchSnapshotRequestTopicSnapshotShape: StructShape = {
 };
 
 /** Describes FetchSnapshotRequest for `formatJson` and `parseJson`. */
-export const fetchSnapshotRequestShape: Shape = {
+export const fetchSnapshotRequestShape: Shape<FetchSnapshotRequest> = {
   name: "FetchSnapshotRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1558,7 +1558,7 @@ const fetchSnapshotResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes FetchSnapshotResponse for `formatJson` and `parseJson`. */
-export const fetchSnapshotResponseShape: Shape = {
+export const fetchSnapshotResponseShape: Shape<FetchSnapshotResponse> = {
   name: "FetchSnapshotResponse",
   minVersion: 0,
   maxVersion: 1,

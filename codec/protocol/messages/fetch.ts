@@ -2462,7 +2462,7 @@ const fetchRequestForgottenTopicShape: StructShape = {
 };
 
 /** Describes FetchRequest for `formatJson` and `parseJson`. */
-export const fetchRequestShape: Shape = {
+export const fetchRequestShape: Shape<FetchRequest> = {
   name: "FetchRequest",
   minVersion: 0,
   maxVersion: 18,
@@ -2615,7 +2615,7 @@ const fetchResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes FetchResponse for `formatJson` and `parseJson`. */
-export const fetchResponseShape: Shape = {
+export const fetchResponseShape: Shape<FetchResponse> = {
   name: "FetchResponse",
   minVersion: 0,
   maxVersion: 18,

@@ -732,7 +732,7 @@ export const FindCoordinatorServer: ServerApi<
 };
 
 /** Describes FindCoordinatorRequest for `formatJson` and `parseJson`. */
-export const findCoordinatorRequestShape: Shape = {
+export const findCoordinatorRequestShape: Shape<FindCoordinatorRequest> = {
   name: "FindCoordinatorRequest",
   minVersion: 0,
   maxVersion: 6,
@@ -761,7 +761,7 @@ const findCoordinatorResponseCoordinatorShape: StructShape = {
 };
 
 /** Describes FindCoordinatorResponse for `formatJson` and `parseJson`. */
-export const findCoordinatorResponseShape: Shape = {
+export const findCoordinatorResponseShape: Shape<FindCoordinatorResponse> = {
   name: "FindCoordinatorResponse",
   minVersion: 0,
   maxVersion: 6,

@@ -553,7 +553,7 @@ export const GetTelemetrySubscriptionsServer: ServerApi<
 };
 
 /** Describes GetTelemetrySubscriptionsRequest for `formatJson` and `parseJson`. */
-export const getTelemetrySubscriptionsRequestShape: Shape = {
+export const getTelemetrySubscriptionsRequestShape: Shape<GetTelemetrySubscriptionsRequest> = {
   name: "GetTelemetrySubscriptionsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -563,7 +563,7 @@ export const getTelemetrySubscriptionsRequestShape: Shape = {
 };
 
 /** Describes GetTelemetrySubscriptionsResponse for `formatJson` and `parseJson`. */
-export const getTelemetrySubscriptionsResponseShape: Shape = {
+export const getTelemetrySubscriptionsResponseShape: Shape<GetTelemetrySubscriptionsResponse> = {
   name: "GetTelemetrySubscriptionsResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -121,7 +121,7 @@ function writeGroupMetadataKey(w: Writer, m: GroupMetadataKeyInit): void {
 }
 
 /** Describes GroupMetadataKey for `formatJson` and `parseJson`. */
-export const groupMetadataKeyShape: Shape = {
+export const groupMetadataKeyShape: Shape<GroupMetadataKey> = {
   name: "GroupMetadataKey",
   minVersion: 0,
   maxVersion: 0,

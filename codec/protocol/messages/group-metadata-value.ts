@@ -508,7 +508,7 @@ const groupMetadataValueMemberMetadataShape: StructShape = {
 };
 
 /** Describes GroupMetadataValue for `formatJson` and `parseJson`. */
-export const groupMetadataValueShape: Shape = {
+export const groupMetadataValueShape: Shape<GroupMetadataValue> = {
   name: "GroupMetadataValue",
   minVersion: 0,
   maxVersion: 4,

@@ -381,7 +381,7 @@ export const HeartbeatServer: ServerApi<HeartbeatRequest, HeartbeatResponseInit>
 };
 
 /** Describes HeartbeatRequest for `formatJson` and `parseJson`. */
-export const heartbeatRequestShape: Shape = {
+export const heartbeatRequestShape: Shape<HeartbeatRequest> = {
   name: "HeartbeatRequest",
   minVersion: 0,
   maxVersion: 4,
@@ -406,7 +406,7 @@ export const heartbeatRequestShape: Shape = {
 };
 
 /** Describes HeartbeatResponse for `formatJson` and `parseJson`. */
-export const heartbeatResponseShape: Shape = {
+export const heartbeatResponseShape: Shape<HeartbeatResponse> = {
   name: "HeartbeatResponse",
   minVersion: 0,
   maxVersion: 4,

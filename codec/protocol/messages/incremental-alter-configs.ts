@@ -822,7 +822,7 @@ const incrementalAlterConfigsRequestAlterConfigsResourceShape: StructShape = {
 };
 
 /** Describes IncrementalAlterConfigsRequest for `formatJson` and `parseJson`. */
-export const incrementalAlterConfigsRequestShape: Shape = {
+export const incrementalAlterConfigsRequestShape: Shape<IncrementalAlterConfigsRequest> = {
   name: "IncrementalAlterConfigsRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -849,7 +849,7 @@ const incrementalAlterConfigsResponseAlterConfigsResourceResponseShape: StructSh
 };
 
 /** Describes IncrementalAlterConfigsResponse for `formatJson` and `parseJson`. */
-export const incrementalAlterConfigsResponseShape: Shape = {
+export const incrementalAlterConfigsResponseShape: Shape<IncrementalAlterConfigsResponse> = {
   name: "IncrementalAlterConfigsResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -595,7 +595,7 @@ export const InitProducerIdServer: ServerApi<InitProducerIdRequest, InitProducer
 };
 
 /** Describes InitProducerIdRequest for `formatJson` and `parseJson`. */
-export const initProducerIdRequestShape: Shape = {
+export const initProducerIdRequestShape: Shape<InitProducerIdRequest> = {
   name: "InitProducerIdRequest",
   minVersion: 0,
   maxVersion: 6,
@@ -622,7 +622,7 @@ export const initProducerIdRequestShape: Shape = {
 };
 
 /** Describes InitProducerIdResponse for `formatJson` and `parseJson`. */
-export const initProducerIdResponseShape: Shape = {
+export const initProducerIdResponseShape: Shape<InitProducerIdResponse> = {
   name: "InitProducerIdResponse",
   minVersion: 0,
   maxVersion: 6,

@@ -810,7 +810,7 @@ const initializeShareGroupStateRequestInitializeStateDataShape: StructShape = {
 };
 
 /** Describes InitializeShareGroupStateRequest for `formatJson` and `parseJson`. */
-export const initializeShareGroupStateRequestShape: Shape = {
+export const initializeShareGroupStateRequestShape: Shape<InitializeShareGroupStateRequest> = {
   name: "InitializeShareGroupStateRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -855,7 +855,7 @@ const initializeShareGroupStateResponseInitializeStateResultShape: StructShape =
 };
 
 /** Describes InitializeShareGroupStateResponse for `formatJson` and `parseJson`. */
-export const initializeShareGroupStateResponseShape: Shape = {
+export const initializeShareGroupStateResponseShape: Shape<InitializeShareGroupStateResponse> = {
   name: "InitializeShareGroupStateResponse",
   minVersion: 0,
   maxVersion: 0,

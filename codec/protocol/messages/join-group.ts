@@ -876,7 +876,7 @@ const joinGroupRequestProtocolShape: StructShape = {
 };
 
 /** Describes JoinGroupRequest for `formatJson` and `parseJson`. */
-export const joinGroupRequestShape: Shape = {
+export const joinGroupRequestShape: Shape<JoinGroupRequest> = {
   name: "JoinGroupRequest",
   minVersion: 0,
   maxVersion: 9,
@@ -940,7 +940,7 @@ const joinGroupResponseMemberShape: StructShape = {
 };
 
 /** Describes JoinGroupResponse for `formatJson` and `parseJson`. */
-export const joinGroupResponseShape: Shape = {
+export const joinGroupResponseShape: Shape<JoinGroupResponse> = {
   name: "JoinGroupResponse",
   minVersion: 0,
   maxVersion: 9,

@@ -147,7 +147,7 @@ function writeKRaftVersionRecord(w: Writer, m: KRaftVersionRecordInit): void {
 }
 
 /** Describes KRaftVersionRecord for `formatJson` and `parseJson`. */
-export const kRaftVersionRecordShape: Shape = {
+export const kRaftVersionRecordShape: Shape<KRaftVersionRecord> = {
   name: "KRaftVersionRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -1445,7 +1445,7 @@ const leaderAndIsrRequestLiveLeaderShape: StructShape = {
 };
 
 /** Describes LeaderAndIsrRequest for `formatJson` and `parseJson`. */
-export const leaderAndIsrRequestShape: Shape = {
+export const leaderAndIsrRequestShape: Shape<LeaderAndIsrRequest> = {
   name: "LeaderAndIsrRequest",
   minVersion: 0,
   maxVersion: 7,
@@ -1514,7 +1514,7 @@ const leaderAndIsrResponseTopicErrorShape: StructShape = {
 };
 
 /** Describes LeaderAndIsrResponse for `formatJson` and `parseJson`. */
-export const leaderAndIsrResponseShape: Shape = {
+export const leaderAndIsrResponseShape: Shape<LeaderAndIsrResponse> = {
   name: "LeaderAndIsrResponse",
   minVersion: 0,
   maxVersion: 7,

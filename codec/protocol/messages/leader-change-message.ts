@@ -311,7 +311,7 @@ const leaderChangeMessageVoterShape: StructShape = {
 };
 
 /** Describes LeaderChangeMessage for `formatJson` and `parseJson`. */
-export const leaderChangeMessageShape: Shape = {
+export const leaderChangeMessageShape: Shape<LeaderChangeMessage> = {
   name: "LeaderChangeMessage",
   minVersion: 0,
   maxVersion: 1,

@@ -654,7 +654,7 @@ const leaveGroupRequestMemberIdentityShape: StructShape = {
 };
 
 /** Describes LeaveGroupRequest for `formatJson` and `parseJson`. */
-export const leaveGroupRequestShape: Shape = {
+export const leaveGroupRequestShape: Shape<LeaveGroupRequest> = {
   name: "LeaveGroupRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -686,7 +686,7 @@ const leaveGroupResponseMemberResponseShape: StructShape = {
 };
 
 /** Describes LeaveGroupResponse for `formatJson` and `parseJson`. */
-export const leaveGroupResponseShape: Shape = {
+export const leaveGroupResponseShape: Shape<LeaveGroupResponse> = {
   name: "LeaveGroupResponse",
   minVersion: 0,
   maxVersion: 5,

@@ -178,7 +178,7 @@ function writeLegacyOffsetCommitKey(w: Writer, m: LegacyOffsetCommitKeyInit): vo
 }
 
 /** Describes LegacyOffsetCommitKey for `formatJson` and `parseJson`. */
-export const legacyOffsetCommitKeyShape: Shape = {
+export const legacyOffsetCommitKeyShape: Shape<LegacyOffsetCommitKey> = {
   name: "LegacyOffsetCommitKey",
   minVersion: 0,
   maxVersion: 0,

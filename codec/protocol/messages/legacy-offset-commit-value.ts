@@ -177,7 +177,7 @@ function writeLegacyOffsetCommitValue(w: Writer, m: LegacyOffsetCommitValueInit)
 }
 
 /** Describes LegacyOffsetCommitValue for `formatJson` and `parseJson`. */
-export const legacyOffsetCommitValueShape: Shape = {
+export const legacyOffsetCommitValueShape: Shape<LegacyOffsetCommitValue> = {
   name: "LegacyOffsetCommitValue",
   minVersion: 0,
   maxVersion: 0,

@@ -500,7 +500,7 @@ export const ListConfigResourcesServer: ServerApi<
 };
 
 /** Describes ListConfigResourcesRequest for `formatJson` and `parseJson`. */
-export const listConfigResourcesRequestShape: Shape = {
+export const listConfigResourcesRequestShape: Shape<ListConfigResourcesRequest> = {
   name: "ListConfigResourcesRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -517,7 +517,7 @@ const listConfigResourcesResponseConfigResourceShape: StructShape = {
 };
 
 /** Describes ListConfigResourcesResponse for `formatJson` and `parseJson`. */
-export const listConfigResourcesResponseShape: Shape = {
+export const listConfigResourcesResponseShape: Shape<ListConfigResourcesResponse> = {
   name: "ListConfigResourcesResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -534,7 +534,7 @@ export const ListGroupsServer: ServerApi<ListGroupsRequest, ListGroupsResponseIn
 };
 
 /** Describes ListGroupsRequest for `formatJson` and `parseJson`. */
-export const listGroupsRequestShape: Shape = {
+export const listGroupsRequestShape: Shape<ListGroupsRequest> = {
   name: "ListGroupsRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -554,7 +554,7 @@ const listGroupsResponseListedGroupShape: StructShape = {
 };
 
 /** Describes ListGroupsResponse for `formatJson` and `parseJson`. */
-export const listGroupsResponseShape: Shape = {
+export const listGroupsResponseShape: Shape<ListGroupsResponse> = {
   name: "ListGroupsResponse",
   minVersion: 0,
   maxVersion: 5,

@@ -989,7 +989,7 @@ const listOffsetsRequestTopicShape: StructShape = {
 };
 
 /** Describes ListOffsetsRequest for `formatJson` and `parseJson`. */
-export const listOffsetsRequestShape: Shape = {
+export const listOffsetsRequestShape: Shape<ListOffsetsRequest> = {
   name: "ListOffsetsRequest",
   minVersion: 0,
   maxVersion: 11,
@@ -1033,7 +1033,7 @@ const listOffsetsResponseTopicResponseShape: StructShape = {
 };
 
 /** Describes ListOffsetsResponse for `formatJson` and `parseJson`. */
-export const listOffsetsResponseShape: Shape = {
+export const listOffsetsResponseShape: Shape<ListOffsetsResponse> = {
   name: "ListOffsetsResponse",
   minVersion: 0,
   maxVersion: 11,

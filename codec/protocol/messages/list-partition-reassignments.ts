@@ -758,7 +758,7 @@ const listPartitionReassignmentsRequestTopicsShape: StructShape = {
 };
 
 /** Describes ListPartitionReassignmentsRequest for `formatJson` and `parseJson`. */
-export const listPartitionReassignmentsRequestShape: Shape = {
+export const listPartitionReassignmentsRequestShape: Shape<ListPartitionReassignmentsRequest> = {
   name: "ListPartitionReassignmentsRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -811,7 +811,7 @@ const listPartitionReassignmentsResponseOngoingTopicReassignmentShape: StructSha
 };
 
 /** Describes ListPartitionReassignmentsResponse for `formatJson` and `parseJson`. */
-export const listPartitionReassignmentsResponseShape: Shape = {
+export const listPartitionReassignmentsResponseShape: Shape<ListPartitionReassignmentsResponse> = {
   name: "ListPartitionReassignmentsResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -623,7 +623,7 @@ export const ListTransactionsServer: ServerApi<
 };
 
 /** Describes ListTransactionsRequest for `formatJson` and `parseJson`. */
-export const listTransactionsRequestShape: Shape = {
+export const listTransactionsRequestShape: Shape<ListTransactionsRequest> = {
   name: "ListTransactionsRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -661,7 +661,7 @@ const listTransactionsResponseTransactionStateShape: StructShape = {
 };
 
 /** Describes ListTransactionsResponse for `formatJson` and `parseJson`. */
-export const listTransactionsResponseShape: Shape = {
+export const listTransactionsResponseShape: Shape<ListTransactionsResponse> = {
   name: "ListTransactionsResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -1283,7 +1283,7 @@ const metadataRequestTopicShape: StructShape = {
 };
 
 /** Describes MetadataRequest for `formatJson` and `parseJson`. */
-export const metadataRequestShape: Shape = {
+export const metadataRequestShape: Shape<MetadataRequest> = {
   name: "MetadataRequest",
   minVersion: 0,
   maxVersion: 13,
@@ -1382,7 +1382,7 @@ const metadataResponseTopicShape: StructShape = {
 };
 
 /** Describes MetadataResponse for `formatJson` and `parseJson`. */
-export const metadataResponseShape: Shape = {
+export const metadataResponseShape: Shape<MetadataResponse> = {
   name: "MetadataResponse",
   minVersion: 0,
   maxVersion: 13,

@@ -106,7 +106,7 @@ function writeNoOpRecord(w: Writer, m: NoOpRecordInit): void {
 }
 
 /** Describes NoOpRecord for `formatJson` and `parseJson`. */
-export const noOpRecordShape: Shape = {
+export const noOpRecordShape: Shape<NoOpRecord> = {
   name: "NoOpRecord",
   minVersion: 0,
   maxVersion: 0,

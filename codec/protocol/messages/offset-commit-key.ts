@@ -161,7 +161,7 @@ function writeOffsetCommitKey(w: Writer, m: OffsetCommitKeyInit): void {
 }
 
 /** Describes OffsetCommitKey for `formatJson` and `parseJson`. */
-export const offsetCommitKeyShape: Shape = {
+export const offsetCommitKeyShape: Shape<OffsetCommitKey> = {
   name: "OffsetCommitKey",
   minVersion: 0,
   maxVersion: 0,

@@ -277,7 +277,7 @@ function writeOffsetCommitValue(w: Writer, m: OffsetCommitValueInit, version: nu
 }
 
 /** Describes OffsetCommitValue for `formatJson` and `parseJson`. */
-export const offsetCommitValueShape: Shape = {
+export const offsetCommitValueShape: Shape<OffsetCommitValue> = {
   name: "OffsetCommitValue",
   minVersion: 0,
   maxVersion: 4,

@@ -1017,7 +1017,7 @@ const offsetCommitRequestTopicShape: StructShape = {
 };
 
 /** Describes OffsetCommitRequest for `formatJson` and `parseJson`. */
-export const offsetCommitRequestShape: Shape = {
+export const offsetCommitRequestShape: Shape<OffsetCommitRequest> = {
   name: "OffsetCommitRequest",
   minVersion: 0,
   maxVersion: 10,
@@ -1078,7 +1078,7 @@ const offsetCommitResponseTopicShape: StructShape = {
 };
 
 /** Describes OffsetCommitResponse for `formatJson` and `parseJson`. */
-export const offsetCommitResponseShape: Shape = {
+export const offsetCommitResponseShape: Shape<OffsetCommitResponse> = {
   name: "OffsetCommitResponse",
   minVersion: 0,
   maxVersion: 10,

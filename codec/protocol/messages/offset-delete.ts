@@ -681,7 +681,7 @@ const offsetDeleteRequestTopicShape: StructShape = {
 };
 
 /** Describes OffsetDeleteRequest for `formatJson` and `parseJson`. */
-export const offsetDeleteRequestShape: Shape = {
+export const offsetDeleteRequestShape: Shape<OffsetDeleteRequest> = {
   name: "OffsetDeleteRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -725,7 +725,7 @@ const offsetDeleteResponseTopicShape: StructShape = {
 };
 
 /** Describes OffsetDeleteResponse for `formatJson` and `parseJson`. */
-export const offsetDeleteResponseShape: Shape = {
+export const offsetDeleteResponseShape: Shape<OffsetDeleteResponse> = {
   name: "OffsetDeleteResponse",
   minVersion: 0,
   maxVersion: 0,

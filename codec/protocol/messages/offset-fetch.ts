@@ -1532,7 +1532,7 @@ const offsetFetchRequestGroupShape: StructShape = {
 };
 
 /** Describes OffsetFetchRequest for `formatJson` and `parseJson`. */
-export const offsetFetchRequestShape: Shape = {
+export const offsetFetchRequestShape: Shape<OffsetFetchRequest> = {
   name: "OffsetFetchRequest",
   minVersion: 0,
   maxVersion: 10,
@@ -1625,7 +1625,7 @@ const offsetFetchResponseGroupShape: StructShape = {
 };
 
 /** Describes OffsetFetchResponse for `formatJson` and `parseJson`. */
-export const offsetFetchResponseShape: Shape = {
+export const offsetFetchResponseShape: Shape<OffsetFetchResponse> = {
   name: "OffsetFetchResponse",
   minVersion: 0,
   maxVersion: 10,

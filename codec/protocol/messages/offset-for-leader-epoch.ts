@@ -905,7 +905,7 @@ const offsetForLeaderEpochRequestOffsetForLeaderTopicShape: StructShape = {
 };
 
 /** Describes OffsetForLeaderEpochRequest for `formatJson` and `parseJson`. */
-export const offsetForLeaderEpochRequestShape: Shape = {
+export const offsetForLeaderEpochRequestShape: Shape<OffsetForLeaderEpochRequest> = {
   name: "OffsetForLeaderEpochRequest",
   minVersion: 0,
   maxVersion: 4,
@@ -952,7 +952,7 @@ const offsetForLeaderEpochResponseOffsetForLeaderTopicResultShape: StructShape =
 };
 
 /** Describes OffsetForLeaderEpochResponse for `formatJson` and `parseJson`. */
-export const offsetForLeaderEpochResponseShape: Shape = {
+export const offsetForLeaderEpochResponseShape: Shape<OffsetForLeaderEpochResponse> = {
   name: "OffsetForLeaderEpochResponse",
   minVersion: 0,
   maxVersion: 4,

@@ -531,7 +531,7 @@ function writePartitionChangeRecord(
 }
 
 /** Describes PartitionChangeRecord for `formatJson` and `parseJson`. */
-export const partitionChangeRecordShape: Shape = {
+export const partitionChangeRecordShape: Shape<PartitionChangeRecord> = {
   name: "PartitionChangeRecord",
   minVersion: 0,
   maxVersion: 2,

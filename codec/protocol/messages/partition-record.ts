@@ -487,7 +487,7 @@ function writePartitionRecord(w: Writer, m: PartitionRecordInit, version: number
 }
 
 /** Describes PartitionRecord for `formatJson` and `parseJson`. */
-export const partitionRecordShape: Shape = {
+export const partitionRecordShape: Shape<PartitionRecord> = {
   name: "PartitionRecord",
   minVersion: 0,
   maxVersion: 2,

@@ -1434,7 +1434,7 @@ const produceRequestTopicProduceDataShape: StructShape = {
 };
 
 /** Describes ProduceRequest for `formatJson` and `parseJson`. */
-export const produceRequestShape: Shape = {
+export const produceRequestShape: Shape<ProduceRequest> = {
   name: "ProduceRequest",
   minVersion: 0,
   maxVersion: 13,
@@ -1537,7 +1537,7 @@ const produceResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes ProduceResponse for `formatJson` and `parseJson`. */
-export const produceResponseShape: Shape = {
+export const produceResponseShape: Shape<ProduceResponse> = {
   name: "ProduceResponse",
   minVersion: 0,
   maxVersion: 13,

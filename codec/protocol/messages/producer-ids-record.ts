@@ -171,7 +171,7 @@ function writeProducerIdsRecord(w: Writer, m: ProducerIdsRecordInit): void {
 }
 
 /** Describes ProducerIdsRecord for `formatJson` and `parseJson`. */
-export const producerIdsRecordShape: Shape = {
+export const producerIdsRecordShape: Shape<ProducerIdsRecord> = {
   name: "ProducerIdsRecord",
   minVersion: 0,
   maxVersion: 0,

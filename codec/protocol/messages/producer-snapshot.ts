@@ -385,7 +385,7 @@ const producerSnapshotProducerEntryShape: StructShape = {
 };
 
 /** Describes ProducerSnapshot for `formatJson` and `parseJson`. */
-export const producerSnapshotShape: Shape = {
+export const producerSnapshotShape: Shape<ProducerSnapshot> = {
   name: "ProducerSnapshot",
   minVersion: 1,
   maxVersion: 1,

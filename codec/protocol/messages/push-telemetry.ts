@@ -419,7 +419,7 @@ export const PushTelemetryServer: ServerApi<PushTelemetryRequest, PushTelemetryR
 };
 
 /** Describes PushTelemetryRequest for `formatJson` and `parseJson`. */
-export const pushTelemetryRequestShape: Shape = {
+export const pushTelemetryRequestShape: Shape<PushTelemetryRequest> = {
   name: "PushTelemetryRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -433,7 +433,7 @@ export const pushTelemetryRequestShape: Shape = {
 };
 
 /** Describes PushTelemetryResponse for `formatJson` and `parseJson`. */
-export const pushTelemetryResponseShape: Shape = {
+export const pushTelemetryResponseShape: Shape<PushTelemetryResponse> = {
   name: "PushTelemetryResponse",
   minVersion: 0,
   maxVersion: 0,

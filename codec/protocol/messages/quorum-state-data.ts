@@ -353,7 +353,7 @@ const quorumStateDataVoterShape: StructShape = {
 };
 
 /** Describes QuorumStateData for `formatJson` and `parseJson`. */
-export const quorumStateDataShape: Shape = {
+export const quorumStateDataShape: Shape<QuorumStateData> = {
   name: "QuorumStateData",
   minVersion: 0,
   maxVersion: 1,

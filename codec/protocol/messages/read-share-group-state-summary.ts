@@ -890,7 +890,7 @@ const readShareGroupStateSummaryRequestReadStateSummaryDataShape: StructShape = 
 };
 
 /** Describes ReadShareGroupStateSummaryRequest for `formatJson` and `parseJson`. */
-export const readShareGroupStateSummaryRequestShape: Shape = {
+export const readShareGroupStateSummaryRequestShape: Shape<ReadShareGroupStateSummaryRequest> = {
   name: "ReadShareGroupStateSummaryRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -945,7 +945,7 @@ const readShareGroupStateSummaryResponseReadStateSummaryResultShape: StructShape
 };
 
 /** Describes ReadShareGroupStateSummaryResponse for `formatJson` and `parseJson`. */
-export const readShareGroupStateSummaryResponseShape: Shape = {
+export const readShareGroupStateSummaryResponseShape: Shape<ReadShareGroupStateSummaryResponse> = {
   name: "ReadShareGroupStateSummaryResponse",
   minVersion: 0,
   maxVersion: 1,

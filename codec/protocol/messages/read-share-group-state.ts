@@ -952,7 +952,7 @@ const readShareGroupStateRequestReadStateDataShape: StructShape = {
 };
 
 /** Describes ReadShareGroupStateRequest for `formatJson` and `parseJson`. */
-export const readShareGroupStateRequestShape: Shape = {
+export const readShareGroupStateRequestShape: Shape<ReadShareGroupStateRequest> = {
   name: "ReadShareGroupStateRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -1015,7 +1015,7 @@ const readShareGroupStateResponseReadStateResultShape: StructShape = {
 };
 
 /** Describes ReadShareGroupStateResponse for `formatJson` and `parseJson`. */
-export const readShareGroupStateResponseShape: Shape = {
+export const readShareGroupStateResponseShape: Shape<ReadShareGroupStateResponse> = {
   name: "ReadShareGroupStateResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -711,7 +711,7 @@ const registerBrokerRecordBrokerFeatureShape: StructShape = {
 };
 
 /** Describes RegisterBrokerRecord for `formatJson` and `parseJson`. */
-export const registerBrokerRecordShape: Shape = {
+export const registerBrokerRecordShape: Shape<RegisterBrokerRecord> = {
   name: "RegisterBrokerRecord",
   minVersion: 0,
   maxVersion: 4,

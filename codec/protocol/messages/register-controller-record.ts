@@ -492,7 +492,7 @@ const registerControllerRecordControllerFeatureShape: StructShape = {
 };
 
 /** Describes RegisterControllerRecord for `formatJson` and `parseJson`. */
-export const registerControllerRecordShape: Shape = {
+export const registerControllerRecordShape: Shape<RegisterControllerRecord> = {
   name: "RegisterControllerRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -698,7 +698,7 @@ const remoteLogSegmentMetadataRecordSegmentLeaderEpochEntryShape: StructShape = 
 };
 
 /** Describes RemoteLogSegmentMetadataRecord for `formatJson` and `parseJson`. */
-export const remoteLogSegmentMetadataRecordShape: Shape = {
+export const remoteLogSegmentMetadataRecordShape: Shape<RemoteLogSegmentMetadataRecord> = {
   name: "RemoteLogSegmentMetadataRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -495,7 +495,9 @@ const remoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryShape: Struct
 };
 
 /** Describes RemoteLogSegmentMetadataSnapshotRecord for `formatJson` and `parseJson`. */
-export const remoteLogSegmentMetadataSnapshotRecordShape: Shape = {
+export const remoteLogSegmentMetadataSnapshotRecordShape: Shape<
+  RemoteLogSegmentMetadataSnapshotRecord
+> = {
   name: "RemoteLogSegmentMetadataSnapshotRecord",
   minVersion: 0,
   maxVersion: 0,

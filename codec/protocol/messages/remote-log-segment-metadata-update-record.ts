@@ -454,7 +454,9 @@ const remoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryShape: StructSh
 };
 
 /** Describes RemoteLogSegmentMetadataUpdateRecord for `formatJson` and `parseJson`. */
-export const remoteLogSegmentMetadataUpdateRecordShape: Shape = {
+export const remoteLogSegmentMetadataUpdateRecordShape: Shape<
+  RemoteLogSegmentMetadataUpdateRecord
+> = {
   name: "RemoteLogSegmentMetadataUpdateRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -329,7 +329,9 @@ const remotePartitionDeleteMetadataRecordTopicIdPartitionEntryShape: StructShape
 };
 
 /** Describes RemotePartitionDeleteMetadataRecord for `formatJson` and `parseJson`. */
-export const remotePartitionDeleteMetadataRecordShape: Shape = {
+export const remotePartitionDeleteMetadataRecordShape: Shape<
+  RemotePartitionDeleteMetadataRecord
+> = {
   name: "RemotePartitionDeleteMetadataRecord",
   minVersion: 0,
   maxVersion: 0,

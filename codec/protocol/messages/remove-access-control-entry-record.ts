@@ -146,7 +146,7 @@ function writeRemoveAccessControlEntryRecord(
 }
 
 /** Describes RemoveAccessControlEntryRecord for `formatJson` and `parseJson`. */
-export const removeAccessControlEntryRecordShape: Shape = {
+export const removeAccessControlEntryRecordShape: Shape<RemoveAccessControlEntryRecord> = {
   name: "RemoveAccessControlEntryRecord",
   minVersion: 0,
   maxVersion: 0,

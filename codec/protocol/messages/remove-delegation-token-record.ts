@@ -149,7 +149,7 @@ function writeRemoveDelegationTokenRecord(w: Writer, m: RemoveDelegationTokenRec
 }
 
 /** Describes RemoveDelegationTokenRecord for `formatJson` and `parseJson`. */
-export const removeDelegationTokenRecordShape: Shape = {
+export const removeDelegationTokenRecordShape: Shape<RemoveDelegationTokenRecord> = {
   name: "RemoveDelegationTokenRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -406,7 +406,7 @@ export const RemoveRaftVoterServer: ServerApi<
 };
 
 /** Describes RemoveRaftVoterRequest for `formatJson` and `parseJson`. */
-export const removeRaftVoterRequestShape: Shape = {
+export const removeRaftVoterRequestShape: Shape<RemoveRaftVoterRequest> = {
   name: "RemoveRaftVoterRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -424,7 +424,7 @@ export const removeRaftVoterRequestShape: Shape = {
 };
 
 /** Describes RemoveRaftVoterResponse for `formatJson` and `parseJson`. */
-export const removeRaftVoterResponseShape: Shape = {
+export const removeRaftVoterResponseShape: Shape<RemoveRaftVoterResponse> = {
   name: "RemoveRaftVoterResponse",
   minVersion: 0,
   maxVersion: 0,

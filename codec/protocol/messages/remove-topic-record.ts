@@ -127,7 +127,7 @@ function writeRemoveTopicRecord(w: Writer, m: RemoveTopicRecordInit): void {
 }
 
 /** Describes RemoveTopicRecord for `formatJson` and `parseJson`. */
-export const removeTopicRecordShape: Shape = {
+export const removeTopicRecordShape: Shape<RemoveTopicRecord> = {
   name: "RemoveTopicRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -168,7 +168,7 @@ function writeRemoveUserScramCredentialRecord(
 }
 
 /** Describes RemoveUserScramCredentialRecord for `formatJson` and `parseJson`. */
-export const removeUserScramCredentialRecordShape: Shape = {
+export const removeUserScramCredentialRecordShape: Shape<RemoveUserScramCredentialRecord> = {
   name: "RemoveUserScramCredentialRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -416,7 +416,7 @@ export const RenewDelegationTokenServer: ServerApi<
 };
 
 /** Describes RenewDelegationTokenRequest for `formatJson` and `parseJson`. */
-export const renewDelegationTokenRequestShape: Shape = {
+export const renewDelegationTokenRequestShape: Shape<RenewDelegationTokenRequest> = {
   name: "RenewDelegationTokenRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -427,7 +427,7 @@ export const renewDelegationTokenRequestShape: Shape = {
 };
 
 /** Describes RenewDelegationTokenResponse for `formatJson` and `parseJson`. */
-export const renewDelegationTokenResponseShape: Shape = {
+export const renewDelegationTokenResponseShape: Shape<RenewDelegationTokenResponse> = {
   name: "RenewDelegationTokenResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -198,7 +198,7 @@ function writeRequestHeader(w: Writer, m: RequestHeaderInit, version: number): v
 }
 
 /** Describes RequestHeader for `formatJson` and `parseJson`. */
-export const requestHeaderShape: Shape = {
+export const requestHeaderShape: Shape<RequestHeader> = {
   name: "RequestHeader",
   minVersion: 0,
   maxVersion: 2,

@@ -136,7 +136,7 @@ function writeResponseHeader(w: Writer, m: ResponseHeaderInit, version: number):
 }
 
 /** Describes ResponseHeader for `formatJson` and `parseJson`. */
-export const responseHeaderShape: Shape = {
+export const responseHeaderShape: Shape<ResponseHeader> = {
   name: "ResponseHeader",
   minVersion: 0,
   maxVersion: 1,

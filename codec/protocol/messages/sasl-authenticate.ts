@@ -404,7 +404,7 @@ export const SaslAuthenticateServer: ServerApi<
 };
 
 /** Describes SaslAuthenticateRequest for `formatJson` and `parseJson`. */
-export const saslAuthenticateRequestShape: Shape = {
+export const saslAuthenticateRequestShape: Shape<SaslAuthenticateRequest> = {
   name: "SaslAuthenticateRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -414,7 +414,7 @@ export const saslAuthenticateRequestShape: Shape = {
 };
 
 /** Describes SaslAuthenticateResponse for `formatJson` and `parseJson`. */
-export const saslAuthenticateResponseShape: Shape = {
+export const saslAuthenticateResponseShape: Shape<SaslAuthenticateResponse> = {
   name: "SaslAuthenticateResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -328,7 +328,7 @@ export const SaslHandshakeServer: ServerApi<SaslHandshakeRequest, SaslHandshakeR
 };
 
 /** Describes SaslHandshakeRequest for `formatJson` and `parseJson`. */
-export const saslHandshakeRequestShape: Shape = {
+export const saslHandshakeRequestShape: Shape<SaslHandshakeRequest> = {
   name: "SaslHandshakeRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -338,7 +338,7 @@ export const saslHandshakeRequestShape: Shape = {
 };
 
 /** Describes SaslHandshakeResponse for `formatJson` and `parseJson`. */
-export const saslHandshakeResponseShape: Shape = {
+export const saslHandshakeResponseShape: Shape<SaslHandshakeResponse> = {
   name: "SaslHandshakeResponse",
   minVersion: 0,
   maxVersion: 1,

@@ -1318,7 +1318,7 @@ const shareAcknowledgeRequestAcknowledgeTopicShape: StructShape = {
 };
 
 /** Describes ShareAcknowledgeRequest for `formatJson` and `parseJson`. */
-export const shareAcknowledgeRequestShape: Shape = {
+export const shareAcknowledgeRequestShape: Shape<ShareAcknowledgeRequest> = {
   name: "ShareAcknowledgeRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -1401,7 +1401,7 @@ const shareAcknowledgeResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes ShareAcknowledgeResponse for `formatJson` and `parseJson`. */
-export const shareAcknowledgeResponseShape: Shape = {
+export const shareAcknowledgeResponseShape: Shape<ShareAcknowledgeResponse> = {
   name: "ShareAcknowledgeResponse",
   minVersion: 0,
   maxVersion: 2,

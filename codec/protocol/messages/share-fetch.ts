@@ -1794,7 +1794,7 @@ const shareFetchRequestForgottenTopicShape: StructShape = {
 };
 
 /** Describes ShareFetchRequest for `formatJson` and `parseJson`. */
-export const shareFetchRequestShape: Shape = {
+export const shareFetchRequestShape: Shape<ShareFetchRequest> = {
   name: "ShareFetchRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -1914,7 +1914,7 @@ const shareFetchResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes ShareFetchResponse for `formatJson` and `parseJson`. */
-export const shareFetchResponseShape: Shape = {
+export const shareFetchResponseShape: Shape<ShareFetchResponse> = {
   name: "ShareFetchResponse",
   minVersion: 0,
   maxVersion: 2,

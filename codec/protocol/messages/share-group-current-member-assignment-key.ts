@@ -165,7 +165,9 @@ function writeShareGroupCurrentMemberAssignmentKey(
 }
 
 /** Describes ShareGroupCurrentMemberAssignmentKey for `formatJson` and `parseJson`. */
-export const shareGroupCurrentMemberAssignmentKeyShape: Shape = {
+export const shareGroupCurrentMemberAssignmentKeyShape: Shape<
+  ShareGroupCurrentMemberAssignmentKey
+> = {
   name: "ShareGroupCurrentMemberAssignmentKey",
   minVersion: 0,
   maxVersion: 0,

@@ -316,7 +316,9 @@ const shareGroupCurrentMemberAssignmentValueTopicPartitionsShape: StructShape = 
 };
 
 /** Describes ShareGroupCurrentMemberAssignmentValue for `formatJson` and `parseJson`. */
-export const shareGroupCurrentMemberAssignmentValueShape: Shape = {
+export const shareGroupCurrentMemberAssignmentValueShape: Shape<
+  ShareGroupCurrentMemberAssignmentValue
+> = {
   name: "ShareGroupCurrentMemberAssignmentValue",
   minVersion: 0,
   maxVersion: 0,

@@ -998,7 +998,7 @@ export const ShareGroupDescribeServer: ServerApi<
 };
 
 /** Describes ShareGroupDescribeRequest for `formatJson` and `parseJson`. */
-export const shareGroupDescribeRequestShape: Shape = {
+export const shareGroupDescribeRequestShape: Shape<ShareGroupDescribeRequest> = {
   name: "ShareGroupDescribeRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1085,7 +1085,7 @@ const shareGroupDescribeResponseDescribedGroupShape: StructShape = {
 };
 
 /** Describes ShareGroupDescribeResponse for `formatJson` and `parseJson`. */
-export const shareGroupDescribeResponseShape: Shape = {
+export const shareGroupDescribeResponseShape: Shape<ShareGroupDescribeResponse> = {
   name: "ShareGroupDescribeResponse",
   minVersion: 0,
   maxVersion: 1,

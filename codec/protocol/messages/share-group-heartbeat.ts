@@ -737,7 +737,7 @@ export const ShareGroupHeartbeatServer: ServerApi<
 };
 
 /** Describes ShareGroupHeartbeatRequest for `formatJson` and `parseJson`. */
-export const shareGroupHeartbeatRequestShape: Shape = {
+export const shareGroupHeartbeatRequestShape: Shape<ShareGroupHeartbeatRequest> = {
   name: "ShareGroupHeartbeatRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -784,7 +784,7 @@ const shareGroupHeartbeatResponseAssignmentShape: StructShape = {
 };
 
 /** Describes ShareGroupHeartbeatResponse for `formatJson` and `parseJson`. */
-export const shareGroupHeartbeatResponseShape: Shape = {
+export const shareGroupHeartbeatResponseShape: Shape<ShareGroupHeartbeatResponse> = {
   name: "ShareGroupHeartbeatResponse",
   minVersion: 0,
   maxVersion: 1,

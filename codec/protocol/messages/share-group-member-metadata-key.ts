@@ -162,7 +162,7 @@ function writeShareGroupMemberMetadataKey(w: Writer, m: ShareGroupMemberMetadata
 }
 
 /** Describes ShareGroupMemberMetadataKey for `formatJson` and `parseJson`. */
-export const shareGroupMemberMetadataKeyShape: Shape = {
+export const shareGroupMemberMetadataKeyShape: Shape<ShareGroupMemberMetadataKey> = {
   name: "ShareGroupMemberMetadataKey",
   minVersion: 0,
   maxVersion: 0,

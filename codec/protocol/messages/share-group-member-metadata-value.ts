@@ -218,7 +218,7 @@ function writeShareGroupMemberMetadataValue(w: Writer, m: ShareGroupMemberMetada
 }
 
 /** Describes ShareGroupMemberMetadataValue for `formatJson` and `parseJson`. */
-export const shareGroupMemberMetadataValueShape: Shape = {
+export const shareGroupMemberMetadataValueShape: Shape<ShareGroupMemberMetadataValue> = {
   name: "ShareGroupMemberMetadataValue",
   minVersion: 0,
   maxVersion: 0,

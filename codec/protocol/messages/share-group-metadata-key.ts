@@ -133,7 +133,7 @@ function writeShareGroupMetadataKey(w: Writer, m: ShareGroupMetadataKeyInit): vo
 }
 
 /** Describes ShareGroupMetadataKey for `formatJson` and `parseJson`. */
-export const shareGroupMetadataKeyShape: Shape = {
+export const shareGroupMetadataKeyShape: Shape<ShareGroupMetadataKey> = {
   name: "ShareGroupMetadataKey",
   minVersion: 0,
   maxVersion: 0,

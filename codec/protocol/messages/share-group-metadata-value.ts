@@ -160,7 +160,7 @@ function writeShareGroupMetadataValue(w: Writer, m: ShareGroupMetadataValueInit)
 }
 
 /** Describes ShareGroupMetadataValue for `formatJson` and `parseJson`. */
-export const shareGroupMetadataValueShape: Shape = {
+export const shareGroupMetadataValueShape: Shape<ShareGroupMetadataValue> = {
   name: "ShareGroupMetadataValue",
   minVersion: 0,
   maxVersion: 0,

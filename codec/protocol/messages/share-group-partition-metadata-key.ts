@@ -146,7 +146,7 @@ function writeShareGroupPartitionMetadataKey(
 }
 
 /** Describes ShareGroupPartitionMetadataKey for `formatJson` and `parseJson`. */
-export const shareGroupPartitionMetadataKeyShape: Shape = {
+export const shareGroupPartitionMetadataKeyShape: Shape<ShareGroupPartitionMetadataKey> = {
   name: "ShareGroupPartitionMetadataKey",
   minVersion: 0,
   maxVersion: 0,

@@ -388,7 +388,7 @@ const shareGroupPartitionMetadataValueTopicInfoShape: StructShape = {
 };
 
 /** Describes ShareGroupPartitionMetadataValue for `formatJson` and `parseJson`. */
-export const shareGroupPartitionMetadataValueShape: Shape = {
+export const shareGroupPartitionMetadataValueShape: Shape<ShareGroupPartitionMetadataValue> = {
   name: "ShareGroupPartitionMetadataValue",
   minVersion: 0,
   maxVersion: 0,

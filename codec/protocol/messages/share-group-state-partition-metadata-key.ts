@@ -146,7 +146,9 @@ function writeShareGroupStatePartitionMetadataKey(
 }
 
 /** Describes ShareGroupStatePartitionMetadataKey for `formatJson` and `parseJson`. */
-export const shareGroupStatePartitionMetadataKeyShape: Shape = {
+export const shareGroupStatePartitionMetadataKeyShape: Shape<
+  ShareGroupStatePartitionMetadataKey
+> = {
   name: "ShareGroupStatePartitionMetadataKey",
   minVersion: 0,
   maxVersion: 0,

@@ -423,7 +423,9 @@ const shareGroupStatePartitionMetadataValueTopicInfoShape: StructShape = {
 };
 
 /** Describes ShareGroupStatePartitionMetadataValue for `formatJson` and `parseJson`. */
-export const shareGroupStatePartitionMetadataValueShape: Shape = {
+export const shareGroupStatePartitionMetadataValueShape: Shape<
+  ShareGroupStatePartitionMetadataValue
+> = {
   name: "ShareGroupStatePartitionMetadataValue",
   minVersion: 0,
   maxVersion: 0,

@@ -165,7 +165,9 @@ function writeShareGroupTargetAssignmentMemberKey(
 }
 
 /** Describes ShareGroupTargetAssignmentMemberKey for `formatJson` and `parseJson`. */
-export const shareGroupTargetAssignmentMemberKeyShape: Shape = {
+export const shareGroupTargetAssignmentMemberKeyShape: Shape<
+  ShareGroupTargetAssignmentMemberKey
+> = {
   name: "ShareGroupTargetAssignmentMemberKey",
   minVersion: 0,
   maxVersion: 0,

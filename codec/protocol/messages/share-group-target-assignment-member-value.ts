@@ -259,7 +259,9 @@ const shareGroupTargetAssignmentMemberValueTopicPartitionShape: StructShape = {
 };
 
 /** Describes ShareGroupTargetAssignmentMemberValue for `formatJson` and `parseJson`. */
-export const shareGroupTargetAssignmentMemberValueShape: Shape = {
+export const shareGroupTargetAssignmentMemberValueShape: Shape<
+  ShareGroupTargetAssignmentMemberValue
+> = {
   name: "ShareGroupTargetAssignmentMemberValue",
   minVersion: 0,
   maxVersion: 0,

@@ -148,7 +148,9 @@ function writeShareGroupTargetAssignmentMetadataKey(
 }
 
 /** Describes ShareGroupTargetAssignmentMetadataKey for `formatJson` and `parseJson`. */
-export const shareGroupTargetAssignmentMetadataKeyShape: Shape = {
+export const shareGroupTargetAssignmentMetadataKeyShape: Shape<
+  ShareGroupTargetAssignmentMetadataKey
+> = {
   name: "ShareGroupTargetAssignmentMetadataKey",
   minVersion: 0,
   maxVersion: 0,

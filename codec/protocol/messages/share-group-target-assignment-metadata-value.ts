@@ -205,7 +205,9 @@ function writeShareGroupTargetAssignmentMetadataValue(
 }
 
 /** Describes ShareGroupTargetAssignmentMetadataValue for `formatJson` and `parseJson`. */
-export const shareGroupTargetAssignmentMetadataValueShape: Shape = {
+export const shareGroupTargetAssignmentMetadataValueShape: Shape<
+  ShareGroupTargetAssignmentMetadataValue
+> = {
   name: "ShareGroupTargetAssignmentMetadataValue",
   minVersion: 0,
   maxVersion: 0,

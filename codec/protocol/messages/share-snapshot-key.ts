@@ -163,7 +163,7 @@ function writeShareSnapshotKey(w: Writer, m: ShareSnapshotKeyInit): void {
 }
 
 /** Describes ShareSnapshotKey for `formatJson` and `parseJson`. */
-export const shareSnapshotKeyShape: Shape = {
+export const shareSnapshotKeyShape: Shape<ShareSnapshotKey> = {
   name: "ShareSnapshotKey",
   minVersion: 0,
   maxVersion: 0,

@@ -450,7 +450,7 @@ const shareSnapshotValueStateBatchShape: StructShape = {
 };
 
 /** Describes ShareSnapshotValue for `formatJson` and `parseJson`. */
-export const shareSnapshotValueShape: Shape = {
+export const shareSnapshotValueShape: Shape<ShareSnapshotValue> = {
   name: "ShareSnapshotValue",
   minVersion: 0,
   maxVersion: 0,

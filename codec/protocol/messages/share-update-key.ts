@@ -163,7 +163,7 @@ function writeShareUpdateKey(w: Writer, m: ShareUpdateKeyInit): void {
 }
 
 /** Describes ShareUpdateKey for `formatJson` and `parseJson`. */
-export const shareUpdateKeyShape: Shape = {
+export const shareUpdateKeyShape: Shape<ShareUpdateKey> = {
   name: "ShareUpdateKey",
   minVersion: 0,
   maxVersion: 0,

@@ -382,7 +382,7 @@ const shareUpdateValueStateBatchShape: StructShape = {
 };
 
 /** Describes ShareUpdateValue for `formatJson` and `parseJson`. */
-export const shareUpdateValueShape: Shape = {
+export const shareUpdateValueShape: Shape<ShareUpdateValue> = {
   name: "ShareUpdateValue",
   minVersion: 0,
   maxVersion: 0,

@@ -131,7 +131,7 @@ function writeSnapshotFooterRecord(w: Writer, m: SnapshotFooterRecordInit): void
 }
 
 /** Describes SnapshotFooterRecord for `formatJson` and `parseJson`. */
-export const snapshotFooterRecordShape: Shape = {
+export const snapshotFooterRecordShape: Shape<SnapshotFooterRecord> = {
   name: "SnapshotFooterRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -155,7 +155,7 @@ function writeSnapshotHeaderRecord(w: Writer, m: SnapshotHeaderRecordInit): void
 }
 
 /** Describes SnapshotHeaderRecord for `formatJson` and `parseJson`. */
-export const snapshotHeaderRecordShape: Shape = {
+export const snapshotHeaderRecordShape: Shape<SnapshotHeaderRecord> = {
   name: "SnapshotHeaderRecord",
   minVersion: 0,
   maxVersion: 0,

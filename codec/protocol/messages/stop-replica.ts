@@ -1061,7 +1061,7 @@ const stopReplicaRequestTopicStateShape: StructShape = {
 };
 
 /** Describes StopReplicaRequest for `formatJson` and `parseJson`. */
-export const stopReplicaRequestShape: Shape = {
+export const stopReplicaRequestShape: Shape<StopReplicaRequest> = {
   name: "StopReplicaRequest",
   minVersion: 0,
   maxVersion: 4,
@@ -1110,7 +1110,7 @@ const stopReplicaResponsePartitionErrorShape: StructShape = {
 };
 
 /** Describes StopReplicaResponse for `formatJson` and `parseJson`. */
-export const stopReplicaResponseShape: Shape = {
+export const stopReplicaResponseShape: Shape<StopReplicaResponse> = {
   name: "StopReplicaResponse",
   minVersion: 0,
   maxVersion: 4,

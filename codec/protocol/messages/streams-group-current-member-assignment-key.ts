@@ -167,7 +167,9 @@ function writeStreamsGroupCurrentMemberAssignmentKey(
 }
 
 /** Describes StreamsGroupCurrentMemberAssignmentKey for `formatJson` and `parseJson`. */
-export const streamsGroupCurrentMemberAssignmentKeyShape: Shape = {
+export const streamsGroupCurrentMemberAssignmentKeyShape: Shape<
+  StreamsGroupCurrentMemberAssignmentKey
+> = {
   name: "StreamsGroupCurrentMemberAssignmentKey",
   minVersion: 0,
   maxVersion: 0,

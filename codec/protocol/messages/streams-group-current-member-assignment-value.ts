@@ -529,7 +529,9 @@ const streamsGroupCurrentMemberAssignmentValueTaskIdsShape: StructShape = {
 };
 
 /** Describes StreamsGroupCurrentMemberAssignmentValue for `formatJson` and `parseJson`. */
-export const streamsGroupCurrentMemberAssignmentValueShape: Shape = {
+export const streamsGroupCurrentMemberAssignmentValueShape: Shape<
+  StreamsGroupCurrentMemberAssignmentValue
+> = {
   name: "StreamsGroupCurrentMemberAssignmentValue",
   minVersion: 0,
   maxVersion: 0,

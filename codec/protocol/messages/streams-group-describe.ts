@@ -2546,7 +2546,7 @@ export const StreamsGroupDescribeServer: ServerApi<
 };
 
 /** Describes StreamsGroupDescribeRequest for `formatJson` and `parseJson`. */
-export const streamsGroupDescribeRequestShape: Shape = {
+export const streamsGroupDescribeRequestShape: Shape<StreamsGroupDescribeRequest> = {
   name: "StreamsGroupDescribeRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -2868,7 +2868,7 @@ const streamsGroupDescribeResponseDescribedGroupShape: StructShape = {
 };
 
 /** Describes StreamsGroupDescribeResponse for `formatJson` and `parseJson`. */
-export const streamsGroupDescribeResponseShape: Shape = {
+export const streamsGroupDescribeResponseShape: Shape<StreamsGroupDescribeResponse> = {
   name: "StreamsGroupDescribeResponse",
   minVersion: 0,
   maxVersion: 1,

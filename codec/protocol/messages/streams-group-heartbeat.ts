@@ -2715,7 +2715,7 @@ const streamsGroupHeartbeatRequestTaskOffsetShape: StructShape = {
 };
 
 /** Describes StreamsGroupHeartbeatRequest for `formatJson` and `parseJson`. */
-export const streamsGroupHeartbeatRequestShape: Shape = {
+export const streamsGroupHeartbeatRequestShape: Shape<StreamsGroupHeartbeatRequest> = {
   name: "StreamsGroupHeartbeatRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -2874,7 +2874,7 @@ const streamsGroupHeartbeatResponseEndpointToPartitionsShape: StructShape = {
 };
 
 /** Describes StreamsGroupHeartbeatResponse for `formatJson` and `parseJson`. */
-export const streamsGroupHeartbeatResponseShape: Shape = {
+export const streamsGroupHeartbeatResponseShape: Shape<StreamsGroupHeartbeatResponse> = {
   name: "StreamsGroupHeartbeatResponse",
   minVersion: 0,
   maxVersion: 1,

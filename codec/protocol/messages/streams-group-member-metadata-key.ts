@@ -162,7 +162,7 @@ function writeStreamsGroupMemberMetadataKey(w: Writer, m: StreamsGroupMemberMeta
 }
 
 /** Describes StreamsGroupMemberMetadataKey for `formatJson` and `parseJson`. */
-export const streamsGroupMemberMetadataKeyShape: Shape = {
+export const streamsGroupMemberMetadataKeyShape: Shape<StreamsGroupMemberMetadataKey> = {
   name: "StreamsGroupMemberMetadataKey",
   minVersion: 0,
   maxVersion: 0,

@@ -515,7 +515,7 @@ const streamsGroupMemberMetadataValueKeyValueShape: StructShape = {
 };
 
 /** Describes StreamsGroupMemberMetadataValue for `formatJson` and `parseJson`. */
-export const streamsGroupMemberMetadataValueShape: Shape = {
+export const streamsGroupMemberMetadataValueShape: Shape<StreamsGroupMemberMetadataValue> = {
   name: "StreamsGroupMemberMetadataValue",
   minVersion: 0,
   maxVersion: 0,

@@ -135,7 +135,7 @@ function writeStreamsGroupMetadataKey(w: Writer, m: StreamsGroupMetadataKeyInit)
 }
 
 /** Describes StreamsGroupMetadataKey for `formatJson` and `parseJson`. */
-export const streamsGroupMetadataKeyShape: Shape = {
+export const streamsGroupMetadataKeyShape: Shape<StreamsGroupMetadataKey> = {
   name: "StreamsGroupMetadataKey",
   minVersion: 0,
   maxVersion: 0,

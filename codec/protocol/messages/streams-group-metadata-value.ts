@@ -430,7 +430,7 @@ const streamsGroupMetadataValueLastAssignmentConfigShape: StructShape = {
 };
 
 /** Describes StreamsGroupMetadataValue for `formatJson` and `parseJson`. */
-export const streamsGroupMetadataValueShape: Shape = {
+export const streamsGroupMetadataValueShape: Shape<StreamsGroupMetadataValue> = {
   name: "StreamsGroupMetadataValue",
   minVersion: 0,
   maxVersion: 0,

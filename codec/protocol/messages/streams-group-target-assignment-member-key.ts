@@ -167,7 +167,9 @@ function writeStreamsGroupTargetAssignmentMemberKey(
 }
 
 /** Describes StreamsGroupTargetAssignmentMemberKey for `formatJson` and `parseJson`. */
-export const streamsGroupTargetAssignmentMemberKeyShape: Shape = {
+export const streamsGroupTargetAssignmentMemberKeyShape: Shape<
+  StreamsGroupTargetAssignmentMemberKey
+> = {
   name: "StreamsGroupTargetAssignmentMemberKey",
   minVersion: 0,
   maxVersion: 0,

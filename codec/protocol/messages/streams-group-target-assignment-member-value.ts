@@ -305,7 +305,9 @@ const streamsGroupTargetAssignmentMemberValueTaskIdsShape: StructShape = {
 };
 
 /** Describes StreamsGroupTargetAssignmentMemberValue for `formatJson` and `parseJson`. */
-export const streamsGroupTargetAssignmentMemberValueShape: Shape = {
+export const streamsGroupTargetAssignmentMemberValueShape: Shape<
+  StreamsGroupTargetAssignmentMemberValue
+> = {
   name: "StreamsGroupTargetAssignmentMemberValue",
   minVersion: 0,
   maxVersion: 0,

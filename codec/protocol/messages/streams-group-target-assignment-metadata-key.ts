@@ -150,7 +150,9 @@ function writeStreamsGroupTargetAssignmentMetadataKey(
 }
 
 /** Describes StreamsGroupTargetAssignmentMetadataKey for `formatJson` and `parseJson`. */
-export const streamsGroupTargetAssignmentMetadataKeyShape: Shape = {
+export const streamsGroupTargetAssignmentMetadataKeyShape: Shape<
+  StreamsGroupTargetAssignmentMetadataKey
+> = {
   name: "StreamsGroupTargetAssignmentMetadataKey",
   minVersion: 0,
   maxVersion: 0,

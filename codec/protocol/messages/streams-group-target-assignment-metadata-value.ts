@@ -205,7 +205,9 @@ function writeStreamsGroupTargetAssignmentMetadataValue(
 }
 
 /** Describes StreamsGroupTargetAssignmentMetadataValue for `formatJson` and `parseJson`. */
-export const streamsGroupTargetAssignmentMetadataValueShape: Shape = {
+export const streamsGroupTargetAssignmentMetadataValueShape: Shape<
+  StreamsGroupTargetAssignmentMetadataValue
+> = {
   name: "StreamsGroupTargetAssignmentMetadataValue",
   minVersion: 0,
   maxVersion: 0,

@@ -1141,7 +1141,9 @@ const streamsGroupTopologyDescriptionUpdateRequestTopologyDescriptionShape: Stru
 /**
  * Describes StreamsGroupTopologyDescriptionUpdateRequest for `formatJson` and `parseJson`.
  */
-export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
+export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape<
+  StreamsGroupTopologyDescriptionUpdateRequest
+> = {
   name: "StreamsGroupTopologyDescriptionUpdateRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -1168,7 +1170,9 @@ export const streamsGroupTopologyDescriptionUpdateRequestShape: Shape = {
 /**
  * Describes StreamsGroupTopologyDescriptionUpdateResponse for `formatJson` and `parseJson`.
  */
-export const streamsGroupTopologyDescriptionUpdateResponseShape: Shape = {
+export const streamsGroupTopologyDescriptionUpdateResponseShape: Shape<
+  StreamsGroupTopologyDescriptionUpdateResponse
+> = {
   name: "StreamsGroupTopologyDescriptionUpdateResponse",
   minVersion: 0,
   maxVersion: 0,

@@ -135,7 +135,7 @@ function writeStreamsGroupTopologyKey(w: Writer, m: StreamsGroupTopologyKeyInit)
 }
 
 /** Describes StreamsGroupTopologyKey for `formatJson` and `parseJson`. */
-export const streamsGroupTopologyKeyShape: Shape = {
+export const streamsGroupTopologyKeyShape: Shape<StreamsGroupTopologyKey> = {
   name: "StreamsGroupTopologyKey",
   minVersion: 0,
   maxVersion: 0,

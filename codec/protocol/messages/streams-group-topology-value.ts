@@ -794,7 +794,7 @@ const streamsGroupTopologyValueSubtopologyShape: StructShape = {
 };
 
 /** Describes StreamsGroupTopologyValue for `formatJson` and `parseJson`. */
-export const streamsGroupTopologyValueShape: Shape = {
+export const streamsGroupTopologyValueShape: Shape<StreamsGroupTopologyValue> = {
   name: "StreamsGroupTopologyValue",
   minVersion: 0,
   maxVersion: 0,

@@ -854,7 +854,7 @@ const subscriptionInfoDataClientTagShape: StructShape = {
 };
 
 /** Describes SubscriptionInfoData for `formatJson` and `parseJson`. */
-export const subscriptionInfoDataShape: Shape = {
+export const subscriptionInfoDataShape: Shape<SubscriptionInfoData> = {
   name: "SubscriptionInfoData",
   minVersion: 1,
   maxVersion: 11,

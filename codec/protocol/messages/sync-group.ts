@@ -642,7 +642,7 @@ const syncGroupRequestAssignmentShape: StructShape = {
 };
 
 /** Describes SyncGroupRequest for `formatJson` and `parseJson`. */
-export const syncGroupRequestShape: Shape = {
+export const syncGroupRequestShape: Shape<SyncGroupRequest> = {
   name: "SyncGroupRequest",
   minVersion: 0,
   maxVersion: 5,
@@ -690,7 +690,7 @@ export const syncGroupRequestShape: Shape = {
 };
 
 /** Describes SyncGroupResponse for `formatJson` and `parseJson`. */
-export const syncGroupResponseShape: Shape = {
+export const syncGroupResponseShape: Shape<SyncGroupResponse> = {
   name: "SyncGroupResponse",
   minVersion: 0,
   maxVersion: 5,

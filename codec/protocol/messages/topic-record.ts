@@ -150,7 +150,7 @@ function writeTopicRecord(w: Writer, m: TopicRecordInit): void {
 }
 
 /** Describes TopicRecord for `formatJson` and `parseJson`. */
-export const topicRecordShape: Shape = {
+export const topicRecordShape: Shape<TopicRecord> = {
   name: "TopicRecord",
   minVersion: 0,
   maxVersion: 0,

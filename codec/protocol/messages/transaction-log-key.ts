@@ -123,7 +123,7 @@ function writeTransactionLogKey(w: Writer, m: TransactionLogKeyInit): void {
 }
 
 /** Describes TransactionLogKey for `formatJson` and `parseJson`. */
-export const transactionLogKeyShape: Shape = {
+export const transactionLogKeyShape: Shape<TransactionLogKey> = {
   name: "TransactionLogKey",
   minVersion: 0,
   maxVersion: 0,

@@ -544,7 +544,7 @@ const transactionLogValuePartitionsSchemaShape: StructShape = {
 };
 
 /** Describes TransactionLogValue for `formatJson` and `parseJson`. */
-export const transactionLogValueShape: Shape = {
+export const transactionLogValueShape: Shape<TransactionLogValue> = {
   name: "TransactionLogValue",
   minVersion: 0,
   maxVersion: 1,

@@ -1067,7 +1067,7 @@ const txnOffsetCommitRequestTopicShape: StructShape = {
 };
 
 /** Describes TxnOffsetCommitRequest for `formatJson` and `parseJson`. */
-export const txnOffsetCommitRequestShape: Shape = {
+export const txnOffsetCommitRequestShape: Shape<TxnOffsetCommitRequest> = {
   name: "TxnOffsetCommitRequest",
   minVersion: 0,
   maxVersion: 6,
@@ -1136,7 +1136,7 @@ const txnOffsetCommitResponseTopicShape: StructShape = {
 };
 
 /** Describes TxnOffsetCommitResponse for `formatJson` and `parseJson`. */
-export const txnOffsetCommitResponseShape: Shape = {
+export const txnOffsetCommitResponseShape: Shape<TxnOffsetCommitResponse> = {
   name: "TxnOffsetCommitResponse",
   minVersion: 0,
   maxVersion: 6,

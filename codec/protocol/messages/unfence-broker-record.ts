@@ -153,7 +153,7 @@ function writeUnfenceBrokerRecord(w: Writer, m: UnfenceBrokerRecordInit): void {
 }
 
 /** Describes UnfenceBrokerRecord for `formatJson` and `parseJson`. */
-export const unfenceBrokerRecordShape: Shape = {
+export const unfenceBrokerRecordShape: Shape<UnfenceBrokerRecord> = {
   name: "UnfenceBrokerRecord",
   minVersion: 0,
   maxVersion: 0,

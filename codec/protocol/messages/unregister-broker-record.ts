@@ -161,7 +161,7 @@ function writeUnregisterBrokerRecord(w: Writer, m: UnregisterBrokerRecordInit): 
 }
 
 /** Describes UnregisterBrokerRecord for `formatJson` and `parseJson`. */
-export const unregisterBrokerRecordShape: Shape = {
+export const unregisterBrokerRecordShape: Shape<UnregisterBrokerRecord> = {
   name: "UnregisterBrokerRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -367,7 +367,7 @@ export const UnregisterBrokerServer: ServerApi<
 };
 
 /** Describes UnregisterBrokerRequest for `formatJson` and `parseJson`. */
-export const unregisterBrokerRequestShape: Shape = {
+export const unregisterBrokerRequestShape: Shape<UnregisterBrokerRequest> = {
   name: "UnregisterBrokerRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -383,7 +383,7 @@ export const unregisterBrokerRequestShape: Shape = {
 };
 
 /** Describes UnregisterBrokerResponse for `formatJson` and `parseJson`. */
-export const unregisterBrokerResponseShape: Shape = {
+export const unregisterBrokerResponseShape: Shape<UnregisterBrokerResponse> = {
   name: "UnregisterBrokerResponse",
   minVersion: 0,
   maxVersion: 0,

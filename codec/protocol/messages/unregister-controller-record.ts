@@ -146,7 +146,7 @@ function writeUnregisterControllerRecord(w: Writer, m: UnregisterControllerRecor
 }
 
 /** Describes UnregisterControllerRecord for `formatJson` and `parseJson`. */
-export const unregisterControllerRecordShape: Shape = {
+export const unregisterControllerRecordShape: Shape<UnregisterControllerRecord> = {
   name: "UnregisterControllerRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -379,7 +379,7 @@ export const UnregisterControllerServer: ServerApi<
 };
 
 /** Describes UnregisterControllerRequest for `formatJson` and `parseJson`. */
-export const unregisterControllerRequestShape: Shape = {
+export const unregisterControllerRequestShape: Shape<UnregisterControllerRequest> = {
   name: "UnregisterControllerRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -389,7 +389,7 @@ export const unregisterControllerRequestShape: Shape = {
 };
 
 /** Describes UnregisterControllerResponse for `formatJson` and `parseJson`. */
-export const unregisterControllerResponseShape: Shape = {
+export const unregisterControllerResponseShape: Shape<UnregisterControllerResponse> = {
   name: "UnregisterControllerResponse",
   minVersion: 0,
   maxVersion: 0,

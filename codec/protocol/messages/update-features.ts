@@ -733,7 +733,7 @@ const updateFeaturesRequestFeatureUpdateKeyShape: StructShape = {
 };
 
 /** Describes UpdateFeaturesRequest for `formatJson` and `parseJson`. */
-export const updateFeaturesRequestShape: Shape = {
+export const updateFeaturesRequestShape: Shape<UpdateFeaturesRequest> = {
   name: "UpdateFeaturesRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -760,7 +760,7 @@ const updateFeaturesResponseUpdatableFeatureResultShape: StructShape = {
 };
 
 /** Describes UpdateFeaturesResponse for `formatJson` and `parseJson`. */
-export const updateFeaturesResponseShape: Shape = {
+export const updateFeaturesResponseShape: Shape<UpdateFeaturesResponse> = {
   name: "UpdateFeaturesResponse",
   minVersion: 0,
   maxVersion: 2,

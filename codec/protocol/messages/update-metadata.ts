@@ -1329,7 +1329,7 @@ const updateMetadataRequestBrokerShape: StructShape = {
 };
 
 /** Describes UpdateMetadataRequest for `formatJson` and `parseJson`. */
-export const updateMetadataRequestShape: Shape = {
+export const updateMetadataRequestShape: Shape<UpdateMetadataRequest> = {
   name: "UpdateMetadataRequest",
   minVersion: 0,
   maxVersion: 8,
@@ -1371,7 +1371,7 @@ export const updateMetadataRequestShape: Shape = {
 };
 
 /** Describes UpdateMetadataResponse for `formatJson` and `parseJson`. */
-export const updateMetadataResponseShape: Shape = {
+export const updateMetadataResponseShape: Shape<UpdateMetadataResponse> = {
   name: "UpdateMetadataResponse",
   minVersion: 0,
   maxVersion: 8,

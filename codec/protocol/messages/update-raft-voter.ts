@@ -850,7 +850,7 @@ const updateRaftVoterRequestKRaftVersionFeatureShape: StructShape = {
 };
 
 /** Describes UpdateRaftVoterRequest for `formatJson` and `parseJson`. */
-export const updateRaftVoterRequestShape: Shape = {
+export const updateRaftVoterRequestShape: Shape<UpdateRaftVoterRequest> = {
   name: "UpdateRaftVoterRequest",
   minVersion: 0,
   maxVersion: 0,
@@ -893,7 +893,7 @@ const updateRaftVoterResponseCurrentLeaderShape: StructShape = {
 };
 
 /** Describes UpdateRaftVoterResponse for `formatJson` and `parseJson`. */
-export const updateRaftVoterResponseShape: Shape = {
+export const updateRaftVoterResponseShape: Shape<UpdateRaftVoterResponse> = {
   name: "UpdateRaftVoterResponse",
   minVersion: 0,
   maxVersion: 0,

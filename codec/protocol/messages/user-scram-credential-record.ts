@@ -246,7 +246,7 @@ function writeUserScramCredentialRecord(w: Writer, m: UserScramCredentialRecordI
 }
 
 /** Describes UserScramCredentialRecord for `formatJson` and `parseJson`. */
-export const userScramCredentialRecordShape: Shape = {
+export const userScramCredentialRecordShape: Shape<UserScramCredentialRecord> = {
   name: "UserScramCredentialRecord",
   minVersion: 0,
   maxVersion: 0,

@@ -1099,7 +1099,7 @@ const voteRequestTopicDataShape: StructShape = {
 };
 
 /** Describes VoteRequest for `formatJson` and `parseJson`. */
-export const voteRequestShape: Shape = {
+export const voteRequestShape: Shape<VoteRequest> = {
   name: "VoteRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -1162,7 +1162,7 @@ const voteResponseNodeEndpointShape: StructShape = {
 };
 
 /** Describes VoteResponse for `formatJson` and `parseJson`. */
-export const voteResponseShape: Shape = {
+export const voteResponseShape: Shape<VoteResponse> = {
   name: "VoteResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -479,7 +479,7 @@ const votersRecordVoterShape: StructShape = {
 };
 
 /** Describes VotersRecord for `formatJson` and `parseJson`. */
-export const votersRecordShape: Shape = {
+export const votersRecordShape: Shape<VotersRecord> = {
   name: "VotersRecord",
   minVersion: 0,
   maxVersion: 0,

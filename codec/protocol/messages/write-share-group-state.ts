@@ -1032,7 +1032,7 @@ const writeShareGroupStateRequestWriteStateDataShape: StructShape = {
 };
 
 /** Describes WriteShareGroupStateRequest for `formatJson` and `parseJson`. */
-export const writeShareGroupStateRequestShape: Shape = {
+export const writeShareGroupStateRequestShape: Shape<WriteShareGroupStateRequest> = {
   name: "WriteShareGroupStateRequest",
   minVersion: 0,
   maxVersion: 1,
@@ -1077,7 +1077,7 @@ const writeShareGroupStateResponseWriteStateResultShape: StructShape = {
 };
 
 /** Describes WriteShareGroupStateResponse for `formatJson` and `parseJson`. */
-export const writeShareGroupStateResponseShape: Shape = {
+export const writeShareGroupStateResponseShape: Shape<WriteShareGroupStateResponse> = {
   name: "WriteShareGroupStateResponse",
   minVersion: 0,
   maxVersion: 1,

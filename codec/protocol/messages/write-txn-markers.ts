@@ -955,7 +955,7 @@ const writeTxnMarkersRequestWritableTxnMarkerShape: StructShape = {
 };
 
 /** Describes WriteTxnMarkersRequest for `formatJson` and `parseJson`. */
-export const writeTxnMarkersRequestShape: Shape = {
+export const writeTxnMarkersRequestShape: Shape<WriteTxnMarkersRequest> = {
   name: "WriteTxnMarkersRequest",
   minVersion: 0,
   maxVersion: 2,
@@ -1005,7 +1005,7 @@ const writeTxnMarkersResponseWritableTxnMarkerResultShape: StructShape = {
 };
 
 /** Describes WriteTxnMarkersResponse for `formatJson` and `parseJson`. */
-export const writeTxnMarkersResponseShape: Shape = {
+export const writeTxnMarkersResponseShape: Shape<WriteTxnMarkersResponse> = {
   name: "WriteTxnMarkersResponse",
   minVersion: 0,
   maxVersion: 2,

@@ -141,7 +141,7 @@ function writeZkMigrationStateRecord(w: Writer, m: ZkMigrationStateRecordInit): 
 }
 
 /** Describes ZkMigrationStateRecord for `formatJson` and `parseJson`. */
-export const zkMigrationStateRecordShape: Shape = {
+export const zkMigrationStateRecordShape: Shape<ZkMigrationStateRecord> = {
   name: "ZkMigrationStateRecord",
   minVersion: 0,
   maxVersion: 0,

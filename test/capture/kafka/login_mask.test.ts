@@ -77,6 +77,15 @@ describe("A capture", () => {
     });
   }
 
+  it("leaves no gap in Kafka's fixed message, which would spell out the password", async () => {
+    const fixed = "Authentication failed: Invalid username or password";
+    for (const token of ["\0alice\0password", ""]) {
+      expect((await readLastResponse(captureLogin([token], fixed))).text).toBe(fixed);
+    }
+    const longer = captureLogin([PLAIN], `${fixed}: ${SECRET}`);
+    expect((await readLastResponse(longer)).text).toMatch(/password: \*+$/);
+  });
+
   it("masks a token although another client logs in between its steps", async () => {
     const [tokens, quoted] = LOGINS["a bearer token of the step before"];
     const packets = conversation(encodeLogin(tokens, `Invalid: ${quoted}`));

@@ -139,6 +139,17 @@ describe("Connection with a broker other than Apache Kafka", () => {
     conn.replyToken({ errorCode: 58, errorMessage: "alice-secret is wrong" });
     expect(conn.last("disconnected").detail.message).toContain(": [redacted] is wrong");
   });
+  it("leaves no gap in Kafka's fixed message, which would spell out the password", () => {
+    const fixed = "Authentication failed: Invalid username or password";
+    for (
+      const [errorMessage, shown] of [[fixed, fixed], [`${fixed}: user`, ": [redacted] (error"]]
+    ) {
+      const sasl = { mechanism: "PLAIN", username: "alice", password: "user" } as const;
+      const conn = saslConnection({ sasl });
+      conn.replyToken({ errorCode: 58, errorMessage: errorMessage! });
+      expect(conn.last("disconnected").detail.message).toContain(shown);
+    }
+  });
   it("keeps a session lifetime from an earlier round", () => {
     const conn = saslConnection();
     for (const [round, sessionLifetimeMs] of [10_000n, 0n].entries()) {

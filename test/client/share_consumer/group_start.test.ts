@@ -1,6 +1,7 @@
 import { describe, expect } from "vitest";
 import type { ShareConsumerOptions } from "kafka-wire";
 import { DescribeConfigsServer, MetadataServer } from "kafka-wire/messages";
+import { ConfigResourceType } from "../../../codec/protocol/enums.ts";
 import { catchClientError } from "../../support/promises.ts";
 import { type Deployment, scenario, TWO_TOPICS } from "../../support/kit.ts";
 import { range } from "../../support/lists.ts";
@@ -141,17 +142,54 @@ describe("a new share group", () => {
     expect((await start(site)).requests(SET)).toEqual([]);
   });
 
-  for (const autoOffsetReset of [undefined, "earliest"] as const) {
-    scenario(`keeps the config latest, with autoOffsetReset ${autoOffsetReset}`, async (site) => {
+  for (const nodeId of [1, 2, 3]) {
+    scenario(`keeps a config that only broker ${nodeId} shows`, async (site) => {
       await configure(site, { [RESET]: "latest" });
-      site.cluster.injectFault({ kind: "close", api: READ });
-      const worker = await start(site, { autoOffsetReset });
-      expect([worker.records, worker.requests(SET), listWarnings(site)]).toEqual([[], [], []]);
+      let count = 0;
+      for (const broker of site.cluster.brokers) {
+        broker.on(DescribeConfigsServer, (request, context) => {
+          const resources = request.resources.map((it) => ({ ...it, resourceName: "unset" }));
+          // The first request and the last check before the write go to a lagging broker.
+          const isShown = ++count > 1 && count < 5 && broker === site.cluster.broker(nodeId);
+          return context.next(isShown ? request : { ...request, resources });
+        });
+      }
+      expect((await connect(site)).requests(SET)).toEqual([]);
     });
   }
 
-  scenario("leaves the start to the broker with autoOffsetReset latest", async (site) => {
-    const worker = await start(site, { autoOffsetReset: "latest" });
+  scenario("keeps a config that is set while it waits for a frozen broker", async (site) => {
+    site.cluster.setCoordinator("g", 1);
+    site.cluster.freeze(3);
+    const connecting = connect(site, { bootstrapServers: "broker-1:9092" });
+    await site.sleep(2_000);
+    site.cluster.configs.set(ConfigResourceType.GROUP, "g", { [RESET]: "latest" });
+    expect((await connecting).requests(SET)).toEqual([]);
+  });
+
+  scenario("keeps the config latest", async (site) => {
+    await configure(site, { [RESET]: "latest" });
+    site.cluster.injectFault({ kind: "close", api: READ });
+    const worker = await start(site);
+    expect([worker.records, worker.requests(SET), listWarnings(site)]).toEqual([[], [], []]);
+  });
+
+  scenario("rejects autoOffsetReset, which cannot decide where it starts", async (site) => {
+    for (const autoOffsetReset of ["earliest", "latest"]) {
+      await expect(connect(site, { autoOffsetReset } as never))
+        .rejects.toThrow(/autoOffsetReset.*share\.auto\.offset\.reset.*configureGroup: false/);
+    }
+    expect(site.count(SET)).toBe(0);
+  });
+
+  scenario("gives no advice on permissions if its config is invalid", async (site) => {
+    site.fail(SET, "INVALID_CONFIG");
+    const { message } = await catchClientError(connect(site));
+    expect(message).toMatch(/INVALID_CONFIG.*Set it to earliest\.$/);
+  });
+
+  scenario("leaves the start to the broker with configureGroup false", async (site) => {
+    const worker = await start(site, { configureGroup: false });
     expect([worker.records, site.count(READ), site.count(SET)]).toEqual([[], 0, 0]);
   });
 });
@@ -180,7 +218,7 @@ describe("a running share group gets the jobs of", () => {
   });
 
   scenario("a new partition, even with Kafka's default config", async (site) => {
-    const worker = await start(site, { autoOffsetReset: "latest" });
+    const worker = await start(site, { configureGroup: false });
     await (await site.connectAdmin()).createPartitions([{ name: "orders", partitions: 3 }]);
     site.append(2, 2);
     await site.untilEqual(() => `${worker.offsets(2)}`, "0,1");
@@ -200,14 +238,15 @@ describe("a worker that lacks a permission", () => {
       allowOnly(site.cluster, "GROUP", "g", ...operations);
       const { message, errorCode } = await catchClientError(connect(site, { retryConnect: true }));
       expect(message).toContain(`Cannot ${verb} the config ${RESET} of share group "g"`);
-      expect(message).toMatch(/to earliest.*DESCRIBE_CONFIGS.*ALTER_CONFIGS.*"latest"/);
+      expect(message.match(/\w+_CONFIGS/g))
+        .toEqual([verb === "read" ? "DESCRIBE_CONFIGS" : "ALTER_CONFIGS"]);
       expect([errorCode, site.count("ShareGroupHeartbeat")]).toEqual([30, 0]);
     }, OPEN_BY_DEFAULT);
 
     scenario(`to ${verb} it works once the operator has set it`, async (site) => {
       await configure(site);
       allowOnly(site.cluster, "GROUP", "g", ...operations);
-      const worker = await start(site, verb === "read" ? { autoOffsetReset: "latest" } : {});
+      const worker = await start(site, verb === "read" ? { configureGroup: false } : {});
       expect(worker.offsets()).toEqual([0, 1]);
     }, OPEN_BY_DEFAULT);
   }

@@ -473,7 +473,7 @@ describe("a share consumer's membership", () => {
   for (const [type, name] of [["GROUP", "g"], ["TOPIC", "orders"]] as const) {
     scenario(`fails if the user may only describe the ${type.toLowerCase()}`, async (site) => {
       allowOnly(site.cluster, type, name, "DESCRIBE");
-      const worker = await connect(site, { autoOffsetReset: "latest" });
+      const worker = await connect(site, { configureGroup: false });
       const { message } = await catchClientError(worker.read());
       expect(message).toMatch(new RegExp(`"${name}".*${type}_AUTHORIZATION_FAILED.*ACLs`));
     }, OPEN_BY_DEFAULT);

@@ -1,11 +1,14 @@
-import { DecodeError } from "kafka-wire";
+import { DecodeError, type MetadataResponse, OptionsError } from "kafka-wire";
 import { formatJson, parseJson, type Shape } from "kafka-wire/json";
 import { fetchResponseShape } from "kafka-wire/messages/fetch";
+import { metadataResponseShape } from "kafka-wire/messages/metadata";
 import { describe, expect, it } from "vitest";
 import { defaultTags, FETCH_SHAPE, KITCHEN_JSON, KITCHEN_VALUE } from "./kitchen.ts";
 import { allTagsShape } from "../../support/synthetic/all_tags.ts";
 import { kitchenShape } from "../../support/synthetic/kitchen.ts";
 import { catchDecodeError, errorMessage, errorReason } from "../../support/codec_errors.ts";
+
+const IGNORE = { unknownKeys: "ignore" } as const;
 
 /** Returns `KITCHEN_JSON` with the value of one key replaced. */
 function kitchenText(name: string, value: string): string {
@@ -108,14 +111,35 @@ describe("parseJson()", () => {
 });
 
 describe("parseJson() object keys", () => {
-  it("ignores unknown keys with any value", () => {
+  it("rejects an unknown key at its position, with the nearest name and without quoting it", () => {
+    const rows = [["Pod", 'Did you mean "pod"?'], ["hunter2", 'pass unknownKeys: "ignore".']];
+    for (const [key, advice] of rows) {
+      const text = `{"brokers":[{"nodeId":1,"host":"h","port":1,\n "${key}":"a"}],"topics":[]}`;
+      const error = catchDecodeError(() => parseJson(metadataResponseShape, text, 0));
+      expect([error.path, error.offset]).toEqual([["brokers", 0], text.indexOf(`"${key}"`)]);
+      expect(error.message).toContain(advice);
+      expect(error.message).not.toContain(key);
+    }
+  });
+  it("rejects a misspelt option", () => {
+    const options = { unknownKey: "ignore" } as never;
+    expect(() => parseJson(kitchenShape, KITCHEN_JSON, 0, options)).toThrow(OptionsError);
+  });
+  it("has the message's type, or that of an object for a shape without one", () => {
+    const text = '{"brokers":[],"topics":[]}';
+    const typed: MetadataResponse = parseJson(metadataResponseShape, text, 0);
+    // @ts-expect-error: Code that an earlier release has generated declares a plain `Shape`.
+    const untyped: MetadataResponse = parseJson(metadataResponseShape as Shape, text, 0);
+    expect(untyped).toEqual(typed);
+  });
+  it("skips unknown keys with any value if it is told to", () => {
     const more = '{"I8":1,"zz":[{"a":[null,true,-1.5e+9,"\\u0000"]},{}],' + KITCHEN_JSON.slice(1);
-    expect(parseJson(kitchenShape, more, 0)).toEqual(KITCHEN_VALUE);
+    expect(parseJson(kitchenShape, more, 0, IGNORE)).toEqual(KITCHEN_VALUE);
   });
   it("rejects a missing required key", () => {
     for (const f of kitchenShape.fields.slice(0, 18)) {
       const text = kitchenText(f.name, "null").replace(`"${f.name}"`, `"${f.name.toUpperCase()}_"`);
-      expect(errorMessage(() => parseJson(kitchenShape, text, 0))).toMatch(
+      expect(errorMessage(() => parseJson(kitchenShape, text, 0, IGNORE))).toMatch(
         new RegExp(
           `^Cannot decode Kitchen.${f.name} at character 0: the field is required but missing$`,
         ),
@@ -170,20 +194,21 @@ describe("parseJson() object keys", () => {
   it("is not affected by keys such as __proto__", () => {
     const text =
       '{"__proto__":{"a":7,"polluted":1},"constructor":{"prototype":1},"a":1,"toString":0}';
-    const message = parseJson(allTagsShape, text, 0);
+    const message = parseJson(allTagsShape, text, 0, IGNORE);
     expect(message).toEqual({ ...defaultTags, a: 1 });
     expect(Object.getPrototypeOf(message)).toBe(Object.prototype);
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined();
-    expect(errorMessage(() => parseJson(allTagsShape, '{"__proto__":{"a":7}}', 0))).toContain(
-      "required but missing",
-    );
+    expect(errorMessage(() => parseJson(allTagsShape, '{"__proto__":{"a":7}}', 0, IGNORE)))
+      .toContain(
+        "required but missing",
+      );
   });
 });
 
 describe("parseJson() keys that resemble the next field's name", () => {
   const parseWith = (name: string, text: string): object => {
     const fields = [{ name, type: "int8", versions: [0, 0], tagged: [0, 0] }] as const;
-    return parseJson({ name: "One", minVersion: 0, maxVersion: 0, fields }, text, 0);
+    return parseJson({ name: "One", minVersion: 0, maxVersion: 0, fields }, text, 0, IGNORE);
   };
   it("ignores a key that is shorter, longer or differs in one character", () => {
     for (const key of ["", "ab", "abcd", "xbc", "axc", "abx", 'abc\\"', 'ab\\"']) {
@@ -347,10 +372,10 @@ describe("parseJson() field types", () => {
     ["array", "aI", "[1,null]", "aI[1]: expected int32, found null"],
     ["array", "nAS", "[null]", "nAS[0]: expected string, found null"],
     ["struct", "st", "{}", "st.x: the field is required but missing"],
-    ["struct", "st", "5", "st.x: the field is required but missing"],
-    ["struct", "st", "null", "st.x: the field is required but missing"],
-    ["struct", "st", "[[],{}]", "st.x: the field is required but missing"],
-    ["struct", "nSt", '"null"', "nSt.y: the field is required but missing"],
+    ["struct", "st", "5", "st: expected object, found number"],
+    ["struct", "st", "null", "st: expected object, found null"],
+    ["struct", "st", "[[],{}]", "st: expected object, found array"],
+    ["struct", "nSt", '"null"', "nSt: expected object, found string"],
   ];
   for (const [row, name, json, expectedMessage] of rejected) {
     it(`rejects ${json} as ${row}`, () => {
@@ -358,7 +383,7 @@ describe("parseJson() field types", () => {
     });
   }
 
-  it("accepts any value as a struct without required fields, except a null array element", () => {
+  it("accepts only an object as a struct, even if that has no required fields", () => {
     const shape: Shape = {
       name: "Lax",
       minVersion: 0,
@@ -372,12 +397,12 @@ describe("parseJson() field types", () => {
         struct: { fields: [{ name: "x", type: "int16", versions: [1, 32767], default: 3 }] },
       }],
     };
-    for (const text of ["5", "null", "[]", '"a"', "true", "{}"]) {
-      expect(parseJson(shape, text, 0)).toEqual({ list: [] });
+    for (const text of ["5", "null", "[]", '"a"', "true"]) {
+      expect(errorMessage(() => parseJson(shape, text, 0))).toContain("0: expected object");
     }
-    expect(parseJson(shape, '{"list":[5,"",{}]}', 0)).toEqual({
-      list: [{ x: 3 }, { x: 3 }, { x: 3 }],
-    });
+    expect(parseJson(shape, '{"list":[{}]}', 0)).toEqual({ list: [{ x: 3 }] });
+    expect(errorMessage(() => parseJson(shape, '{"list":[{},5]}', 0)))
+      .toBe("Cannot decode Lax.list[1] at character 12: expected object, found number");
     expect(errorMessage(() => parseJson(shape, '{"list":[null]}', 0))).toBe(
       "Cannot decode Lax.list[0] at character 9: expected struct, found null",
     );
@@ -396,18 +421,19 @@ describe("parseJson() field types", () => {
 describe("parseJson() with hostile input", () => {
   it("limits nesting to 64 levels, including under unknown keys", () => {
     const nested = (levels: number) => `{"a":0,"z":${"[".repeat(levels)}${"]".repeat(levels)}}`;
-    expect(parseJson(allTagsShape, nested(63), 0)).toEqual(defaultTags);
-    expect(errorMessage(() => parseJson(allTagsShape, nested(64), 0))).toBe(
+    expect(parseJson(allTagsShape, nested(63), 0, IGNORE)).toEqual(defaultTags);
+    expect(errorMessage(() => parseJson(allTagsShape, nested(64), 0, IGNORE))).toBe(
       "Cannot decode AllTags at character 74: the JSON is nested more than 64 levels deep",
     );
     for (const open of ["[", '{"":', '{"a":', '[{"a":[']) {
-      expect(errorMessage(() => parseJson(allTagsShape, open.repeat(1_000_000), 0))).toMatch(
-        /^Cannot decode AllTags/,
-      );
+      expect(errorMessage(() => parseJson(allTagsShape, open.repeat(1_000_000), 0, IGNORE)))
+        .toMatch(
+          /^Cannot decode AllTags/,
+        );
     }
   });
   it("does not count sibling values toward the nesting limit", () => {
-    expect(parseJson(allTagsShape, `{"z":[${"[{}],".repeat(1000)}[]],"a":0}`, 0)).toEqual(
+    expect(parseJson(allTagsShape, `{"z":[${"[{}],".repeat(1000)}[]],"a":0}`, 0, IGNORE)).toEqual(
       defaultTags,
     );
   });

@@ -2,9 +2,12 @@ import { describe, expect, it } from "vitest";
 import { parseJson } from "kafka-wire/json";
 import { errorMessage } from "../../support/codec_errors.ts";
 
-/** Parses a message without fields, which may be any JSON value. */
+const PREFIX = '{"v":';
+
+/** Parses a message without fields, and so only checks the syntax. */
 function read(text: string): object {
-  return parseJson({ name: "Text", minVersion: 0, maxVersion: 0, fields: [] }, text, 0);
+  const shape = { name: "Text", minVersion: 0, maxVersion: 0, fields: [] };
+  return parseJson(shape, text, 0, { unknownKeys: "ignore" });
 }
 
 describe("the JSON syntax of parseJson()", () => {
@@ -32,15 +35,15 @@ describe("the JSON syntax of parseJson()", () => {
   for (const text of good) {
     it(`accepts ${JSON.stringify(text)}`, () => {
       JSON.parse(text); // Confirms that the text is valid JSON.
-      expect(read(text)).toEqual({});
+      expect(read(`${PREFIX}${text}}`)).toEqual({});
     });
   }
 
   const bad: [text: string, expectedMessage: string][] = [
     ["", " at character 0: expected value, found end of text"],
     ["  ", " at character 2: expected value, found end of text"],
-    ["\ufeff\ufeff{}", " at character 1: expected value, found another character"],
-    ["\u00a0{}", " at character 0: expected value, found another character"],
+    ["\ufeff\ufeff{}", " at character 1: expected object, found another character"],
+    ["\u00a0{}", " at character 0: expected object, found another character"],
     ["{} {}", " at character 3: expected end of text, found object"],
     ["{}/**/", " at character 2: expected end of text, found another character"],
     ["}", " at character 0: expected value, found punctuation"],
@@ -62,19 +65,19 @@ describe("the JSON syntax of parseJson()", () => {
     ["nil", " at character 0: expected null, found another word"],
     ["tru", " at character 0: expected true, found another word"],
     ["fals", " at character 0: expected false, found another word"],
-    ["nulls", " at character 4: expected end of text, found another character"],
+    ["nulls", ' at character 4: expected "," or "}", found another character'],
     ["+1", " at character 0: expected value, found another character"],
     [".5", " at character 0: expected value, found another character"],
     ["-", " at character 1: expected digit, found end of text"],
     ["-a", " at character 1: expected digit, found another character"],
-    ["01", " at character 1: expected end of text, found number"],
+    ["01", ' at character 1: expected "," or "}", found number'],
     ["1.", " at character 2: expected digit, found end of text"],
     ["1.e5", " at character 2: expected digit, found another character"],
     ["1e", " at character 2: expected digit, found end of text"],
     ["1e+", " at character 3: expected digit, found end of text"],
     ["1e+-1", " at character 3: expected digit, found number"],
-    ["0x1", " at character 1: expected end of text, found another character"],
-    ["1_0", " at character 1: expected end of text, found another character"],
+    ["0x1", ' at character 1: expected "," or "}", found another character'],
+    ["1_0", ' at character 1: expected "," or "}", found another character'],
     ['"a', " at character 2: expected end of string, found end of text"],
     ['"a\n"', " at character 2: expected end of string, found control character"],
     ['"\0"', " at character 1: expected end of string, found control character"],
@@ -87,7 +90,10 @@ describe("the JSON syntax of parseJson()", () => {
   for (const [text, expectedMessage] of bad) {
     it(`rejects ${JSON.stringify(text)}`, () => {
       expect(() => JSON.parse(text)).toThrow(SyntaxError);
-      expect(errorMessage(() => read(text))).toBe(`Cannot decode Text${expectedMessage}`);
+      // A message must be an object, so any other value is tried inside one.
+      const prefix = text.includes("{") ? "" : PREFIX;
+      const shifted = expectedMessage.replace(/\d+/, (it) => `${Number(it) + prefix.length}`);
+      expect(errorMessage(() => read(prefix + text))).toBe(`Cannot decode Text${shifted}`);
     });
   }
 });

@@ -592,7 +592,7 @@ const allTagsIn7Shape: StructShape = {
 };
 
 /** Describes AllTags for `formatJson` and `parseJson`. */
-export const allTagsShape: Shape = {
+export const allTagsShape: Shape<AllTags> = {
   name: "AllTags",
   minVersion: 0,
   maxVersion: 1,

@@ -528,7 +528,7 @@ const kitchenInner2Shape: StructShape = {
 };
 
 /** Describes Kitchen for `formatJson` and `parseJson`. */
-export const kitchenShape: Shape = {
+export const kitchenShape: Shape<Kitchen> = {
   name: "Kitchen",
   minVersion: 0,
   maxVersion: 2,

@@ -181,7 +181,7 @@ const nullableTaggedHeldShape: StructShape = {
 };
 
 /** Describes NullableTagged for `formatJson` and `parseJson`. */
-export const nullableTaggedShape: Shape = {
+export const nullableTaggedShape: Shape<NullableTagged> = {
   name: "NullableTagged",
   minVersion: 0,
   maxVersion: 0,

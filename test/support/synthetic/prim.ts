@@ -238,7 +238,7 @@ const primPointShape: StructShape = {
 };
 
 /** Describes Prim for `formatJson` and `parseJson`. */
-export const primShape: Shape = {
+export const primShape: Shape<Prim> = {
   name: "Prim",
   minVersion: 0,
   maxVersion: 1,

@@ -83,6 +83,19 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
       }
     });
 
+    it(`give ${line} a file without brokers only for those of the other variable`, async () => {
+      const KAFKA_COMMAND_CONFIG = writeConfig("client.id=a");
+      const variables = { KAFKA_COMMAND_CONFIG, KAFKA_BOOTSTRAP_SERVERS: "prod, next:1" };
+      const runWith = (...args: string[]) => run([...line.split(" "), ...args], variables);
+      const refusal = expect.stringMatching(/for prod:9092, next:1, .* other:1\./);
+      for (const args of [["-b", "other:1"], ["--command-property", "bootstrap.servers=other:1"]]) {
+        expect(await runWith(...args)).toEqual({ status: 2, err: refusal, dialled: "" });
+      }
+      expect((await runWith("-b", "prod")).dialled).toBe("prod:9092");
+      const named = await runWith("-b", "other:1", "--command-config", KAFKA_COMMAND_CONFIG);
+      expect(named.dialled).toBe("other:1");
+    });
+
     it(`are named in the errors of ${line}, without a password`, async () => {
       const { status, err } = await run(line.split(" "), { KAFKA_BOOTSTRAP_SERVERS: "a:pw@b:1" });
       expect([status, err]).toEqual([2, expect.stringMatching(/^Invalid KAFKA_BOOTSTRAP_SERVERS/)]);

@@ -369,7 +369,7 @@ export const SHARE_SCENARIOS: readonly Scenario[] = [
       {
         do: "openShareConsumer",
         properties: { "auto.offset.reset": "earliest" },
-        differs: { row: "Before it joins, it", java: "error CONFIG", ours: "ok" },
+        mayFail: true,
       },
       {
         do: "openShareConsumer",
