@@ -15,7 +15,7 @@ const CLIENTS = {
 for (const [name, connect] of Object.entries(CLIENTS)) {
   describe(`the close of ${name}`, () => {
     scenario("closes, and then reports a wrong option", async (t) => {
-      for (const options of [{ timeout: 1_000 }, { timeoutMs: -1 }, 5_000, null]) {
+      for (const options of [{ timeout: 1_000 }, { timeoutMs: -1 }]) {
         const client = await connect(t);
         expect(await catchRejection(client.close(options as never)))
           .toMatchObject({ name: "OptionsError" });
@@ -24,7 +24,14 @@ for (const [name, connect] of Object.entries(CLIENTS)) {
     });
 
     scenario("can be the listener of a signal or an event", async (t) => {
-      for (const args of [["SIGTERM", 15], [new Event("abort")]]) {
+      for (const args of [
+        ["SIGTERM", 15],
+        [new Event("abort")],
+        [0, null],
+        [null],
+        [false],
+        [new Error("Lost")],
+      ]) {
         const client = await connect(t);
         await Reflect.apply(client.close, client, args);
         expect(t.networks.get(client)!.listOpenSockets()).toEqual([]);

@@ -2,7 +2,8 @@ import { aNumber, findOptionIssues, throwOnErrors } from "../../protocol/options
 
 /**
  * The options of `close()`. If one is unknown or invalid, the client closes all the same, and
- * `close` then rejects with an `OptionsError`.
+ * `close` then rejects with an `OptionsError`. So that `close` can be a listener, it ignores an
+ * argument that is an event, an error or no object.
  */
 export interface CloseOptions {
   /** The time limit in milliseconds. Connections that are still busy then are closed. */
@@ -19,8 +20,9 @@ export function closeWith(
 ): Promise<void> {
   const timeoutMs = aNumber(0);
   const closing = close(timeoutMs.test(options?.timeoutMs) ? options!.timeoutMs : undefined);
-  // As a listener, `close` receives the name of a signal or an event. Nobody would catch the error.
-  if (options === undefined || typeof options === "string" || options instanceof Event) {
+  // As a listener, `close` receives a signal's name, an exit code, an event or an error. Nobody would
+  // catch the rejection.
+  if (Object(options) !== options || options instanceof Event || options instanceof Error) {
     return closing;
   }
   const issues = findOptionIssues(options, { timeoutMs });

@@ -213,7 +213,7 @@ interface ErrorInfo {
   /** Why the dialer can never succeed, if it says so. */
   readonly unsupported?: string | undefined;
   readonly tunnel?: string | undefined;
-  /** Set if the error has no code, because its name alone does not say what has happened. */
+  /** The runtime's error, unless `code` is its own code and so says what has happened. */
   readonly cause?: Error | undefined;
 }
 
@@ -225,13 +225,15 @@ interface ErrorInfo {
 function inspectError(error: unknown): ErrorInfo {
   const code = identifyError(error);
   try {
-    const { code: ownCode, reason, message, tunnel } = Object(error);
+    const { reason, message, tunnel, cause } = Object(error);
+    // A dialer wraps the runtime's error in a `ClientError`, whose code may say less.
+    const source = isClientError(error) ? cause ?? error : error;
     return {
       code,
       isUntrusted: reason === "TLS_IDENTITY",
       unsupported: reason === "DIALER_UNSUPPORTED" ? String(message) : undefined,
       tunnel: isClientError(error) && typeof tunnel === "string" ? tunnel : undefined,
-      cause: code === ownCode ? undefined : concealError(error),
+      cause: code === Object(source).code ? undefined : concealError(source),
     };
   } catch {
     return { code, isUntrusted: false, cause: concealError(error) };

@@ -40,6 +40,7 @@ export function concealError(original: unknown): Error {
   const cause = new Error("The error may contain a secret, so it is in the property `original`.");
   try {
     const { message, stack } = Object(original);
+    if (message === cause.message) return original as Error;
     // A message can have lines that look like frames, such as the output of a child process.
     const lines: string[] = stack.match(/\n +at .*:\d+:\d+\)?$/gm) ?? [];
     const frames = lines.filter((line) => !String(message).includes(line));

@@ -1,6 +1,7 @@
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";
 import { ClientError, type ClientEvent, connectBroker, connectCluster } from "kafka-wire";
+import { workersDialer } from "kafka-wire/client-parts";
 import { ListGroups } from "kafka-wire/messages/list-groups";
 import { SaslHandshakeServer } from "kafka-wire/messages/sasl-handshake";
 import { FakeBroker, memoryDial } from "kafka-wire/testing";
@@ -154,6 +155,17 @@ describe("an error of the application's code", () => {
         .not.toContain(PASSWORD);
     });
   }
+
+  it("is passed on if the dialer for Workers has wrapped it", async () => {
+    const socket = () => ({
+      opened: Promise.reject(thrown),
+      closed: Promise.resolve(),
+      close: () => Promise.resolve(),
+    });
+    const dialer = workersDialer(socket as never);
+    const error = await catchRejection(connectBroker({ dialer, host: "b", port: 1 }));
+    expect(error).toMatchObject({ code: "CONNECT_FAILED", cause: { original: thrown } });
+  });
 
   it("is kept for a call that times out after connecting", async () => {
     const broker = new FakeBroker();

@@ -113,6 +113,25 @@ describe("webSocketDialer.open", () => {
     expect((await opening).readable.locked).toBe(false);
   });
 
+  it("passes on the runtime's error where loggers do not print it", async () => {
+    const error = new Error("Cannot connect to ws://tunnel.example/?token=hunter2");
+    class Refused extends TestSocket {
+      constructor(url: string) {
+        super(url);
+        queueMicrotask(() => this.onerror?.({ type: "error", error } as never));
+      }
+    }
+    const dialer = webSocketDialer(Refused, () => "ws://tunnel.example");
+    for (const connecting of [
+      dialer.open(target, signal),
+      connectBroker({ dialer, host: "b", port: 1 }),
+    ]) {
+      const { code, cause } = await connecting.catch((it) => it);
+      expect([code, cause.original]).toEqual(["CLOSE_1006", error]);
+      expect(cause.stack).not.toContain("hunter2");
+    }
+  });
+
   it("rejects with the close code if the socket closes before it opens", async () => {
     for (const code of [0, 1000, 1006]) {
       sockets = [];

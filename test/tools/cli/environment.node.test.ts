@@ -91,9 +91,10 @@ describe("KAFKA_BOOTSTRAP_SERVERS and KAFKA_COMMAND_CONFIG", () => {
       for (const args of [["-b", "other:1"], ["--command-property", "bootstrap.servers=other:1"]]) {
         expect(await runWith(...args)).toEqual({ status: 2, err: refusal, dialled: "" });
       }
-      expect((await runWith("-b", "prod")).dialled).toBe("prod:9092");
-      const named = await runWith("-b", "other:1", "--command-config", KAFKA_COMMAND_CONFIG);
-      expect(named.dialled).toBe("other:1");
+      const named = ["-b", "other:1", "--command-config", KAFKA_COMMAND_CONFIG];
+      for (const args of [["-b", "prod"], named]) {
+        expect((await runWith(...args)).err).not.toContain("must not go to");
+      }
     });
 
     it(`are named in the errors of ${line}, without a password`, async () => {

@@ -312,11 +312,12 @@ export class Rebalancer {
 
   #reportAbandoned(revoked: readonly AssignedPartition[]): void {
     const busy = revoked.filter((it) => it.unfinished.findStarted());
-    if (!busy[0] || this.#context.settings.groupId === undefined) return;
+    if (!busy[0]) return;
+    const hasGroup = this.#context.settings.groupId !== undefined;
     const missing = this.#delivery.isExplicit ? "acknowledged" : "finished";
     const message =
       `Offset ${busy[0].unfinished.findStarted()!.offset} of ${busy[0].key} was not ${missing} ` +
-      "in time. The partition's next owner repeats it.";
+      `in time.${hasGroup ? " The partition's next owner repeats it." : ""}`;
     const partitions = listPartitions(busy);
     this.#context.emit({ type: "abandoned", level: "warn", message, partitions });
   }

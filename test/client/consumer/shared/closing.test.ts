@@ -262,3 +262,24 @@ describe("a request that ends its connection", () => {
       .rejects.toMatchObject({ reason: "FRAME_TOO_LARGE" });
   }, { brokers: 1, topics: [{ name: "orders", partitions: 6 }] });
 });
+
+describe("close without a group", () => {
+  scenario("warns if it abandons a handler", async (t) => {
+    t.append(1);
+    const { consumer, records, events } = await t.start({}, () => t.sleep(60_000));
+    await t.untilEqual(() => records.length, 1);
+    await consumer.close();
+    expect(events("abandoned")).toMatchObject([
+      { level: "warn", message: "Offset 0 of orders-0 was not finished in time." },
+    ]);
+  });
+
+  scenario("does not warn after a loop that has ended early", async (t) => {
+    t.append(3);
+    const { consumer, read, events } = await t.connect();
+    for await (const _ of consumer) break;
+    await expect(read(() => Promise.reject(new Error("Mistake")))).rejects.toThrow("Mistake");
+    await consumer.close();
+    expect(events("abandoned")).toEqual([]);
+  });
+});
