@@ -18,7 +18,7 @@ const connection = new parts.Connection({
   connectTimeoutMs: 1_000,
   redirector,
   sasl,
-  tls: false, // This driver lacks the `secure` action.
+  tls: false, // This example does not implement TLS.
   transport: { resolve: false }, // Deno.connect resolves the host name itself.
   seed: Math.floor(Math.random() * 2 ** 32),
 });

@@ -35,7 +35,7 @@ const server = createServer(async ({ url }, response) => {
   } else response.writeHead(404).end();
 }).listen(Number(PORT));
 
-// Closing the consumer ends forEach. Until it has connected, there is nothing to finish.
+// Closing the consumer ends forEach. If the consumer has not connected yet, exit at once.
 for (const signal of ["SIGTERM", "SIGINT"]) {
   process.once(signal, () => clients?.consumer.close({ timeoutMs: 20_000 }) ?? process.exit());
 }
@@ -46,7 +46,7 @@ const consumer = await connectConsumer({
   ...options,
   groupId: "billing",
   topics: ["orders"],
-  commitFinishedOffsets: true, // Safe as long as no other client reads for this group.
+  commitFinishedOffsets: true, // Only if the whole group runs kafka-wire.
 });
 clients = { producer, consumer };
 
