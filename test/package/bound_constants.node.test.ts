@@ -45,4 +45,32 @@ describe("the build's binding of constants", () => {
     expect(() => bind("let count = 0;", "export { count };"))
       .toThrow("file.js must not export the variable count");
   });
+
+  // Each case has the code before, the part that the error quotes, and the code after.
+  for (
+    const [name, before, part, after] of [
+      ["a var", "", "var count = 0;", "export { count };"],
+      ["a var beside a class", "", "var A = class {}, count = 0;", "export { count };"],
+      ["a var in a block", "", "{ var count = 0; }", "export { count };"],
+      ["a destructured let", "", "let { count } = { count: 0 };", "export { count };"],
+      ["a destructured class", "", "var { name } = class {};", "export { name };"],
+      ["an exported declaration", "", "export let count = 0;", ""],
+      ["an export from another file", "", 'export { sep } from "node:path";', ""],
+      ["an export before its declaration", "", "export { a };", "const a = 1;"],
+      ["an import after its use", "const a = sep;", 'import { sep } from "node:path";', ""],
+      ["a default import", "", 'import path from "node:path";', ""],
+      ["an import's attributes", "", 'import { a } from "a" with { type: "json" };', ""],
+      ["a block comment", "const a = f();", "/* @__NO_SIDE_EFFECTS__ */", "function f() {}"],
+      ["a line comment", "const a = f();", "// @__NO_SIDE_EFFECTS__", "function f() {}"],
+      ["a comment that mentions a source", "const a = f();", "// See b.ts", "function f() {}"],
+    ] as const
+  ) {
+    it(`rejects ${name}`, () => {
+      expect(() => bind(before, part, after)).toThrow(`Cannot rewrite this in file.js: ${part}`);
+    });
+  }
+
+  it("rejects a file that it cannot parse", () => {
+    expect(() => bind("const a = ;")).toThrow("Cannot parse file.js: Unexpected token");
+  });
 });

@@ -9,10 +9,13 @@ import { type ESTree, parseSync } from "rolldown/utils";
  * such constants. Stack traces keep their names, and each function stays below the comment that names
  * its source. A constant cannot be used before it exists, so files must not import each other.
  *
- * @throws {Error} If the file exports a variable, because other files would not see it change.
+ * @throws {Error} If the file exports a variable, because other files would not see it change, or
+ *   has a kind of statement or comment that this function does not know.
  */
 export function bindConstants(fileName: string, code: string): string {
-  const { body } = parseSync(fileName, code).program;
+  const { program: { body }, errors } = parseSync(fileName, code);
+  if (errors[0]) throw new Error(`Cannot parse ${fileName}: ${errors[0].message}`);
+  const refuse = (part: string) => new Error(`Cannot rewrite this in ${fileName}: ${part}`);
   const print = ({ start, end }: ESTree.Span) => code.slice(start, end);
   const variables = body.filter((it) => it.type === "VariableDeclaration")
     .flatMap((it) => it.kind === "let" ? it.declarations.map(({ id }) => print(id)) : []);
@@ -21,32 +24,39 @@ export function bindConstants(fileName: string, code: string): string {
   let functionsEnd = 0;
   for (const [index, node] of body.entries()) {
     const comment = code.slice(body[index - 1]?.end ?? 0, node.start).trim();
+    // A function cannot move above a comment, so each must be the name of a source.
+    if (!/^(\/\/ \S+\.ts(\?\w+)?)?$/.test(comment)) throw refuse(comment);
     if (comment) functionsEnd = lines.push(comment);
     if (node.type === "FunctionDeclaration") {
       const { name, start, end } = node.id!;
       const unnamed = code.slice(node.start, start) + code.slice(end, node.end);
       lines.splice(functionsEnd++, 0, `const ${name} = ${unnamed};`);
-    } else if (node.type === "ImportDeclaration") {
+    } else if (node.type === "ImportDeclaration" && (body[index - 1] ?? node).type === node.type) {
+      const isNamed = node.specifiers.every((it) => it.type === "ImportSpecifier");
+      if (!isNamed || node.attributes.length > 0) throw refuse(print(node));
       const names = node.specifiers.map(({ local }) => local.name);
       const list = (node.specifiers as ESTree.ImportSpecifier[])
         .map(({ imported, local }) => `${print(imported)} as ${local.name}$in`);
       lines.push(`import { ${list.join(", ")} } from ${print(node.source)};`);
       functionsEnd = lines.push(...names.map((it) => `const ${it} = ${it}$in;`));
-    } else if (node.type === "ExportNamedDeclaration" && !node.source && !node.declaration) {
+    } else if (node.type === "ExportNamedDeclaration" && index === body.length - 1) {
+      if (node.source || node.declaration) throw refuse(print(node));
       const names = new Set(node.specifiers.map(({ local }) => print(local)));
       const variable = variables.find((it) => names.has(it));
       if (variable) throw new Error(`${fileName} must not export the variable ${variable}`);
       const list = node.specifiers.map((it) => `${print(it.local)}$out as ${print(it.exported)}`);
       lines.push(...[...names].map((it) => `const ${it}$out = ${it};`));
       lines.push(`export { ${list.join(", ")} };`);
-    } else if (isClassVariable(node)) lines.push(`const ${node.declarations.map(print).join()};`);
-    else lines.push(print(node));
+    } else if (isKnownVariable(node)) lines.push(print(node).replace(/^var/, "const"));
+    else throw refuse(print(node));
   }
   return `${lines.join("\n")}\n`;
 }
 
-/** Rolldown declares a class as `var Name = class`. */
-function isClassVariable(node: ESTree.Node): node is ESTree.VariableDeclaration {
-  return node.type === "VariableDeclaration" && node.kind === "var" &&
-    node.declarations.every(({ init }) => init?.type === "ClassExpression");
+/** Accepts any `const`, a `let` with plain names, and Rolldown's `var Name = class`. */
+function isKnownVariable(node: ESTree.Node): boolean {
+  if (node.type !== "VariableDeclaration") return false;
+  const hasNames = node.declarations.every(({ id }) => id.type === "Identifier");
+  const hasClasses = node.declarations.every(({ init }) => init?.type === "ClassExpression");
+  return node.kind === "const" || hasNames && (node.kind === "let" || hasClasses);
 }
