@@ -43,6 +43,18 @@ describe('until "end"', () => {
     expect(consumer.assignment()[0]!.lag).toBe(0n);
   });
 
+  test("reports a second transaction as a stall, ten seconds after the first has ended", async (t) => {
+    appendTransactions(t, "r", 8n);
+    const { consumer } = await t.start({ until: "end" });
+    await t.sleep(12_000);
+    expect(consumer.status().error).toMatchObject({ reason: "STALLED", offset: 1n });
+    appendTransactions(t, "C");
+    await t.sleep(8_000);
+    expect(consumer.status().state).toBe("running");
+    await t.sleep(4_000);
+    expect(consumer.status().error).toMatchObject({ ...P0, reason: "STALLED", offset: 5n });
+  });
+
   test("blames the broker, and not the transaction, once that does not respond", async (t) => {
     const reader = await t.start({ until: "end" });
     await t.sleep(12_000);
