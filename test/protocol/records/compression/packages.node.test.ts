@@ -202,6 +202,13 @@ describe("The built-in lz4, at the boundaries of its format,", () => {
     expect(compress(plain)).toMatch(endsWith("fe 1300 04 1100 c0", TAIL));
   });
 
+  it("extends a match backwards up to the previous one", () => {
+    // The search finds the last match one byte late, because its source starts inside a match.
+    const [first, second] = ["0102030405060708", "1112131415161718"];
+    const plain = concat(fromHex(`${first} ff ${first} ${second} fe ${first} 08 ${second}`), TAIL);
+    expect(compress(plain)).toMatch(endsWith("fe 1100 05 1200 c0", TAIL));
+  });
+
   it("starts a second block after 65,536 bytes", () => {
     const plain = createLiterals(65_537);
     const [first, rest] = [plain.subarray(0, -1), plain.subarray(-1)];
