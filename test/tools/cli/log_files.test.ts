@@ -60,6 +60,28 @@ describe("kafka-wire decode with the files of a partition", () => {
     });
   }
 
+  it("names the files of a directory that look like segments and are skipped", async () => {
+    const copy = nameFile(0, " (1).log");
+    const more = { ...files, [copy]: createSegment(0, value), "orders-0/old.log": value };
+    const { status, out, err } = await run(["decode", "orders-0"], more);
+    expect([status, out]).toEqual([0, (await run(["decode", "orders-0"], files)).out]);
+    expect(splitLines(err).map((line) => /^Skipped (.*) in orders-0/.exec(line)?.[1]))
+      .toEqual(["00000000000000000000.log.deleted", "00000000000000000000 (1).log", "old.log"]);
+    expect((await run(["decode", copy], more)).out).toContain("#0  key=null");
+    expect((await run(["decode", "orders-0"], { [copy]: value })).err).toContain(" (1).log in ");
+  });
+
+  it("skips a renamed index among segments, but not a renamed segment", async () => {
+    const copies = {
+      [nameFile(0)]: createSegment(0, value),
+      [nameFile(0, ".index.bak")]: new Uint8Array(8),
+      [nameFile(7, " (1).log")]: createSegment(7, value),
+    };
+    const { out, err } = await run(["decode", ...Object.keys(copies)], copies);
+    expect(err).toContain("Skipped 1 file");
+    expect(out).toContain("#7  key=null");
+  });
+
   it("names a damaged segment, and continues with the next", async () => {
     const damaged = { ...files, [nameFile(0)]: createSegment(0, value).subarray(0, 30) };
     const { out, err } = await run(["decode", "orders-0"], damaged);

@@ -880,13 +880,31 @@ describe("The bytes of a log segment with showRecords", () => {
   });
 });
 
-for (const name of ["00000000000000000000 (1).timeindex", "copy.index", "a.txnindex"]) {
+for (
+  const [name, what] of Object.entries({
+    "00000000000000000000 (1).timeindex": "a time index",
+    "copy.index": "an offset index",
+    "copy.index.bak": "an offset index",
+    "a.txnindex": "an index of aborted transactions",
+    "00000000000000000000.index.old": "an offset index",
+    "00000000000000000001 (1).snapshot": "a producer state snapshot",
+    "broker-1-00000000000000000001.snapshot.bak": "a producer state snapshot",
+  })
+) {
   it(`${name} is refused by its extension, as by the CLI`, async () => {
     const bytes = new Uint8Array(12).fill(1, 11);
     let error: string | undefined;
     await new Session(OPTIONS, (progress) => error = progress.error).read(new File([bytes], name));
-    expect(error).toMatch(/^It is an? .*index/);
-    expect((await runCli(["decode", name], { [name]: bytes })).err).toMatch(/it is an? .*index/);
+    expect(error).toContain(`It is ${what}.`);
+    expect((await runCli(["decode", name], { [name]: bytes })).err).toContain(`it is ${what}.`);
+  });
+}
+
+for (const name of ["metadata.snapshot", "search.index.log", "00000000000000000000 (1).log"]) {
+  it(`A segment called ${name} is read`, async () => {
+    const session = new Session(OPTIONS, () => {});
+    await session.read(new File([new Uint8Array(SEGMENT)], name));
+    expect(listRows(session).map(({ kind }) => kind)).toContain("record");
   });
 }
 
