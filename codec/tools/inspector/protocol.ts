@@ -294,6 +294,7 @@ export interface ExportedFile {
   readonly name: string;
   readonly mediaType: string;
   readonly data: Uint8Array | string;
+  readonly warning?: string | undefined;
 }
 
 /** The result of the diagnosis. */

@@ -160,6 +160,15 @@ describe("An export", () => {
     expect(exported.includes("ssssssss")).toBe(false);
   });
 
+  it("of a frame is readable if the tagged fields of its header are masked", async () => {
+    const session = new Session(OPTIONS, () => {});
+    await session.read(new Blob([new Uint8Array(createCapture(withTag(20)))]));
+    const { data } = await session.exportEvent(2, "hex");
+    expect(await Array.fromAsync(decodeCapture(data, registry)))
+      .toContainEqual(expect.objectContaining({ kind: "message", apiName: "Metadata" }));
+    expect(data).not.toContain("73 73");
+  });
+
   it("is refused if packets were cut, even with secrets shown", async () => {
     for (const redact of [true, false]) {
       await expect(exportFile(createCapture(plain, 120), redact))

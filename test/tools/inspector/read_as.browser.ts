@@ -1,8 +1,14 @@
 /// <reference lib="dom" />
 
 import { expect } from "vitest";
+import { ApiKey } from "kafka-wire/messages";
+import { encodePlainBatch } from "kafka-wire/records";
+import { utf8 } from "../../support/bytes.ts";
+import { eventually } from "../../support/eventually.ts";
 import { fromHex } from "../../support/hex.ts";
+import { response } from "../cli/frames.ts";
 import { browserTest, openInspector, REGISTRATION_CAPTURE } from "./inspector_page.ts";
+import { createProduceRequest } from "./record_capture.ts";
 
 /** It fits Heartbeat and several other responses. */
 const SHORT_RESPONSE = "0000000a 00000007 00000000 001b";
@@ -47,6 +53,42 @@ browserTest("A body alone has no header, and its guess says how to see the field
   await inspector.paste("00000001 00000001 0007 6b61666b612d31 00002384 ffff 00000001 00000000");
   await inspector.waitForText("#notices", 'type MetadataResponse:1 into "Read as"');
   expect(await inspector.getText("#details")).not.toMatch(/correlation ID|v-1|Show everything/);
+});
+
+browserTest('A masked guess advises "Read as" only if that shows its body', async () => {
+  const batch = encodePlainBatch({ records: [{ timestamp: 1n, value: utf8("order-paid") }] });
+  const brokers = [1, 2].map((nodeId) => ({ nodeId, host: `kafka-${nodeId}`, port: 9092 }));
+  const cases = [
+    [createProduceRequest(1, 1, batch).subarray(0, -10), "ProduceRequest:9", false],
+    [response(ApiKey.Metadata, 12, 7, { brokers }).subarray(0, -2), "MetadataResponse:12", true],
+  ] as const;
+  for (const [bytes, name, helps] of cases) {
+    const inspector = await openInspector();
+    await inspector.paste(Buffer.from(bytes).toString("hex"));
+    await inspector.waitForText("#notices", "The body is masked");
+    expect(await inspector.getText("#notices")).toContain(helps ? "Read as" : "Show everything");
+    await inspector.submit("#read-as", name);
+    await inspector.waitForText("#notices", /^(?!.*This is a guess).*is masked/);
+    expect((await inspector.getText("#notices")).includes("The body is masked")).toBe(!helps);
+  }
+});
+
+browserTest("Each paste keeps its selected row, field and bytes", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await inspector.paste(SHORT_RESPONSE);
+  await inspector.selectRow("Heartbeat");
+  await inspector.field("errorCode").click();
+  await page.click("#toggle-start");
+  await inspector.paste("0000000b 0012 0000 00000007 0001 61");
+  await inspector.selectRow("ApiVersions");
+  for (const [index, title] of ["Heartbeat", "ApiVersions", "Heartbeat"].entries()) {
+    await page.selectOption("#source", { index: index % 2 });
+    await inspector.waitForText("#events [aria-selected=true]", title);
+    await inspector.waitForText("#details-title", title);
+  }
+  expect(await inspector.getText("#tree [aria-selected=true]")).toContain("errorCode");
+  await eventually(async () => expect(await inspector.getSelectedBytes()).toEqual([12, 13]));
 });
 
 browserTest("A masked size prefix is not shown as a number", async () => {

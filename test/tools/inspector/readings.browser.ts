@@ -112,6 +112,28 @@ browserTest("The viewer's button shows the records of a reading", async () => {
   await expectInBytes(inspector, VALUE, true);
 });
 
+browserTest("The kept selection of another paste follows the masking options", async () => {
+  const inspector = await openInspector();
+  const { page } = inspector;
+  await select(inspector, WITH_RECORDS["a valid request"]!);
+  await select(inspector, WITH_RECORDS["a guessed response"]!);
+  await openViewer(inspector);
+  await page.click("#record-reveal");
+  await page.click("#record-close");
+  await page.selectOption("#source", { index: 0 });
+  await inspector.waitForText("#details-title", "Produce");
+  await expectInBytes(inspector, VALUE, true);
+
+  await page.click("#toggle-start");
+  await page.uncheck("#show-records");
+  await page.click("#toggle-start");
+  await page.selectOption("#source", { index: 1 });
+  await inspector.waitForText("#details-title", "Fetch");
+  await expectInBytes(inspector, VALUE, false);
+  await openViewer(inspector);
+  expect(await readValues(inspector)).toEqual([]);
+});
+
 browserTest("A Fetch response that was exported with its records opens with them", async () => {
   const inspector = await openInspector();
   await inspector.page.check("#show-records");

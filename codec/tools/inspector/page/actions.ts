@@ -2,7 +2,6 @@ import { formatCount, formatNumber } from "../../../capture/format.ts";
 import { containsSecret, KeyLog } from "../../../capture/tls/key_log.ts";
 import { ALL_EVENTS, MIN_PERIOD_SECONDS } from "../protocol.ts";
 import type {
-  ExportedFile,
   ExportFormat,
   FieldMatch,
   FieldNode,
@@ -13,7 +12,7 @@ import type {
   ShownFinding,
   WorkerApi,
 } from "../protocol.ts";
-import { announce, byId } from "./dom.ts";
+import { announce, byId, download } from "./dom.ts";
 import {
   getCurrentSource,
   isListVisible,
@@ -42,6 +41,8 @@ export class Actions {
   #lastSourceId = 0;
   /** The IDs of the sources that have been shown, with the latest last. */
   #shown: readonly number[] = [];
+  /** The refusal or warning of the last export, which the next export removes from the banner. */
+  #exportProblem: string | undefined;
 
   constructor(workerCode: string) {
     const error = "The decoder crashed, possibly because it ran out of memory. Reload the page.";
@@ -65,8 +66,13 @@ export class Actions {
   }
 
   /** Exports an event of the source being shown. The user may look at another one meanwhile. */
-  exportEvent(id: number, format: ExportFormat): Promise<ExportedFile> {
-    return this.#worker.call(this.state.sourceId, "exportEvent", id, format);
+  async exportEvent(id: number, format: ExportFormat): Promise<void> {
+    const file = await this.#worker.call(this.state.sourceId, "exportEvent", id, format)
+      .catch((error: Error) => error);
+    if (!(file instanceof Error)) download(file);
+    this.store.update({ errors: this.state.errors.filter((it) => it !== this.#exportProblem) });
+    this.#exportProblem = file instanceof Error ? file.message : file.warning;
+    if (this.#exportProblem) this.addError(this.#exportProblem);
   }
 
   /** Opens files and shows the first one. Key logs among them are applied to all sources. */
@@ -104,10 +110,14 @@ export class Actions {
   }
 
   showSource(sourceId: number): void {
+    const { position, details, loading, tree, selectedBytes, cursor, status } = this.state;
+    const selection = { position, details, loading, tree, selectedBytes, cursor, status };
+    this.#updateSource(this.state.sourceId, { selection });
     const source = this.state.sources.find(({ id }) => id === sourceId);
     this.#shown = [...this.#shown.filter((id) => id !== sourceId), sourceId];
     this.store.update({
       ...NO_SELECTION,
+      ...source?.selection,
       sourceId,
       finding: null,
       isStartScreenVisible: !source,
@@ -115,7 +125,9 @@ export class Actions {
       isFilterPending: false,
       errors: source?.progress.error ? [`${source.name}: ${source.progress.error}`] : [],
     });
-    if (source) this.#leaveEmptyTab(source.progress);
+    if (!source) return;
+    this.#leaveEmptyTab(source.progress);
+    void this.#selectNearest(this.state.details?.id ?? source.progress.initialEvent ?? null);
   }
 
   /** Closes a source. If it was being shown, the one that was shown before takes its place. */
@@ -227,8 +239,9 @@ export class Actions {
   async showRecordContents(): Promise<void> {
     const { sources, options, details } = this.state;
     this.store.update({ options: { ...options, showRecords: true } });
-    for (const { id, options } of sources) {
-      this.#updateSource(id, { options: { ...options, showRecords: true } });
+    for (const { id, options, selection } of sources) {
+      const outdated = { ...selection, loading: Symbol() }; // `showSource` will load it again.
+      this.#updateSource(id, { options: { ...options, showRecords: true }, selection: outdated });
     }
     await Promise.allSettled(sources.map(({ id }) => this.#worker.call(id, "showRecords")));
     if (details) await this.loadDetails(details.id);
@@ -365,7 +378,7 @@ export class Actions {
     const id = ++this.#lastSourceId;
     const progress = { ...NO_PROGRESS, tabs: source.progress.tabs };
     this.#worker.close(source.id);
-    this.#updateSource(source.id, { ...source, id, query: ALL_EVENTS, progress });
+    this.#updateSource(source.id, { ...source, id, query: ALL_EVENTS, progress, selection: {} });
     if (source.id === sourceId) this.showSource(id);
     this.store.update({ isStartScreenVisible, errors: [] });
     const options = { ...source.options, as: source.readAs || undefined };

@@ -3,7 +3,7 @@
 import { formatNumber } from "../../../capture/format.ts";
 import type { EventDetails, ExportFormat } from "../protocol.ts";
 import type { Actions } from "./actions.ts";
-import { byId, createButton, createElement, download, setText } from "./dom.ts";
+import { byId, createButton, createElement, setText } from "./dom.ts";
 import type { Menu } from "./menu.ts";
 
 const EXPORT_LABELS: Readonly<Record<ExportFormat, string>> = {
@@ -60,10 +60,9 @@ function createControls(actions: Actions, menu: Menu, details: EventDetails): HT
 }
 
 function createExportButton(actions: Actions, menu: Menu, id: number): HTMLElement {
-  const items = Object.entries(EXPORT_LABELS).map(([format, label]) => {
-    const save = async () => download(await actions.exportEvent(id, format as ExportFormat));
-    return [label, () => actions.reportErrors(save)] as const;
-  });
+  const items = Object.entries(EXPORT_LABELS).map(([format, label]) =>
+    [label, () => actions.exportEvent(id, format as ExportFormat)] as const
+  );
   const button = createButton("Export…", () => {
     const { left, bottom } = button.getBoundingClientRect();
     menu.open("Export", { x: left, y: bottom }, items);

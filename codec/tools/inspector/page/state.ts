@@ -25,6 +25,8 @@ export interface OpenSource {
   readonly query: Query;
   /** The value of "Read as", which is empty to identify the bytes. Absent if it does not apply. */
   readonly readAs?: string | undefined;
+  /** What was selected when the user last left it. */
+  readonly selection?: Partial<SelectionState>;
 }
 
 /** The state of the field tree. All numbers are node IDs. */

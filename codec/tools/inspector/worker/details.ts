@@ -20,6 +20,7 @@ import { findWorstError } from "./format.ts";
 import { buildSpanTree } from "./frame_trace.ts";
 import { findNamedRecord, listRecords, type LocatedRecord } from "./records.ts";
 import { formatLatency, formatRow } from "./rows.ts";
+import { HOW_TO_UNMASK } from "./source.ts";
 import type { ByteAnnotations, SpanTree } from "./span_tree.ts";
 import { LazyTree, type NodeSpec } from "./tree.ts";
 
@@ -67,7 +68,9 @@ export async function decodeEvent(
   }
   if (index.isFrame(row)) {
     const frame = await reader.readFrame(row);
-    if (frame) return describeFrame(index, row, frame, named);
+    const advisesName = frame?.event.masked !== undefined && isGuess(frame.event) &&
+      await reader.showsMoreIfNamed(frame.event);
+    if (frame) return describeFrame(index, row, frame, named, advisesName);
   } else {
     const batchRow = index.isNested(row) ? index.columns.parentRow.get(row) : row;
     const batch = await reader.readBatch(batchRow);
@@ -82,6 +85,7 @@ function describeFrame(
   row: number,
   frame: DecodedFrame,
   named: Finding["record"],
+  advisesName: boolean,
 ): DecodedEvent {
   const { event, bytes } = frame;
   const { columns } = index;
@@ -124,7 +128,7 @@ function describeFrame(
       "header": describeHeaderVersion(event),
       "TLS": isDecrypted ? "decrypted" : "",
     },
-    notices: [...notices, ...listFrameNotices(index, row, event)],
+    notices: [...notices, ...listFrameNotices(index, row, event, advisesName)],
     paired: createReference(index, columns.pairedRow.get(row), pairedLabel),
     parent: createReference(index, columns.parentRow.get(row), "Envelope"),
     byteLength: bytes.length,
@@ -227,15 +231,20 @@ function describeFailure(failedAt: DecodeFailure, bodyStart: number): Notice {
 }
 
 /** The flags come from the index, because a frame that is decoded alone loses its context. */
-function listFrameNotices(index: EventIndex, row: number, event: FrameEvent): Notice[] {
+function listFrameNotices(
+  index: EventIndex,
+  row: number,
+  event: FrameEvent,
+  advisesName: boolean,
+): Notice[] {
   const warnings = index.columns.flags.get(row).map((flag) => FLAG_DESCRIPTIONS[flag]);
   const missing = index.columns.missingBytes.get(row);
   if (missing > 0) warnings.push(`The capture is missing ${formatCount(missing, "byte")} of it.`);
   if (event.masked) {
-    const advice = isGuess(event)
+    const advice = advisesName
       ? `If you know that the guess is right, type ${event.reading!.name}:${event.version} ` +
         'into "Read as".'
-      : 'To see it, click Open…, select "Show everything, including secrets" and apply the options.';
+      : `To see it, ${HOW_TO_UNMASK}`;
     warnings.push(`${describeMasking(event.masked)} ${advice}`);
   }
   const notices = warnings.map((text): Notice => ({ severity: "warning", text }));

@@ -19,7 +19,7 @@ import { toDataView } from "../../../protocol/wire/bytes.ts";
 import { getBatchHeaderSize } from "./batch_tree.ts";
 import { ABSENT } from "./columns.ts";
 import type { EventIndex } from "./event_index.ts";
-import { decodeLog, decompressors, readBytes, type Source } from "./source.ts";
+import { decodeLog, decodeSource, decompressors, readBytes, type Source } from "./source.ts";
 
 /** A decoded frame. Its bytes are redacted unless redaction is off. */
 export interface DecodedFrame {
@@ -76,6 +76,17 @@ export class EventReader {
       ? await openBatches(frame, registry, this.#options)
       : frame;
     return { event, bytes: event.rawBytes ?? new Uint8Array(0), limits: this.#options.limits };
+  }
+
+  /** Returns whether naming a guess would unmask some of it, which damage or a secret can prevent. */
+  async showsMoreIfNamed({ reading, version, range, masked }: FrameEvent): Promise<boolean> {
+    const options = { ...this.#options, as: `${reading!.name}:${version}` };
+    const events = await Array.fromAsync(decodeSource(this.#source, options, () => true))
+      .catch(() => []); // "Read as" rejects a version that does not exist.
+    return events.some((event) =>
+      "reading" in event && !event.flags.includes("inferred") &&
+      event.range.length === range.length && event.masked !== "body" && event.masked !== masked
+    );
   }
 
   async #decodeAgain(row: number): Promise<FrameEvent | undefined> {

@@ -3,6 +3,7 @@
 import { isFinalState } from "../../../analysis/connection_table.ts";
 import { exportFrame } from "../../../analysis/export/frame.ts";
 import { ConnectionWriter, encodeFileHeader } from "../../../analysis/export/pcapng.ts";
+import { isMalformed } from "../../../capture/defects.ts";
 import { findRequestBody, RESPONSE_HEADER_END } from "../../../capture/kafka/header.ts";
 import { ASTERISK, isMasked } from "../../../capture/kafka/redaction.ts";
 import { concatBytes } from "../../../protocol/records/concat_bytes.ts";
@@ -10,6 +11,7 @@ import type { ExportedFile } from "../protocol.ts";
 import type { EventIndex } from "./event_index.ts";
 import type { DecodedFrame, EventReader } from "./event_reader.ts";
 import { formatFrameTitle } from "./rows.ts";
+import { HOW_TO_UNMASK } from "./source.ts";
 
 const FILE_EXTENSIONS = { hex: "hex.txt", c: "c", typescript: "ts" } as const;
 /** The limit on an exported connection, because the pcapng file is built in memory. */
@@ -18,7 +20,7 @@ const MAX_CONNECTION_MIB = 64;
 const SEGMENT_BYTES = 1_460;
 const NOT_WHOLE = "Only a whole connection can be exported, and";
 
-/** Exports the frame of a row as text. */
+/** Exports the frame of a row as text, unless masking may have overwritten a length or a fault. */
 export async function exportFrameFile(
   index: EventIndex,
   reader: EventReader,
@@ -26,11 +28,16 @@ export async function exportFrameFile(
   format: keyof typeof FILE_EXTENSIONS,
 ): Promise<ExportedFile> {
   const frame = await readFrame(reader, row);
+  const { event } = frame;
+  const isIntact = event.kind === "message" && !event.trailingBytes && !isMalformed(event);
+  if ((!isIntact || event.masked === "body") && hasMaskedBytes(frame)) {
+    throw new Error(`This frame is damaged or uncertain. To export it unmasked, ${HOW_TO_UNMASK}`);
+  }
   const baseName = `${formatFrameTitle(index, row)}-${index.columns.id.get(row)}`;
   return {
     name: `${baseName.replace(/[^\w.-]+/g, "-")}.${FILE_EXTENSIONS[format]}`,
     mediaType: "text/plain",
-    data: exportFrame(frame.bytes, format),
+    data: exportFrame(repairHeader(frame), format),
   };
 }
 
@@ -75,6 +82,7 @@ export async function exportConnectionFile(
   const ends = [start.client, start.server] as const;
   const blocks = [encodeFileHeader("Exported from a decoded connection.")];
   const writer = new ConnectionWriter({ number: 0, ends }, SEGMENT_BYTES, (it) => blocks.push(it));
+  let warning: string | undefined;
   let time = start.time ?? { seconds: 0, nanoseconds: 0 };
   if (start.state !== "midstream") {
     writer.connect(time);
@@ -88,13 +96,21 @@ export async function exportConnectionFile(
     else if (index.isFrame(row)) {
       const frame = await readFrame(reader, row);
       writer.send(frame.event.direction, time, repairHeader(frame));
+      if (!isMalformed(frame.event) || !hasMaskedBytes(frame)) continue;
+      warning ??= "Masking removes damage from this export, starting with event " +
+        `${index.columns.id.get(row)}. To keep the damage, ${HOW_TO_UNMASK}`;
     }
   }
   return {
     name: `connection-${connection}.pcapng`,
     mediaType: "application/octet-stream",
     data: concatBytes(blocks),
+    warning,
   };
+}
+
+function hasMaskedBytes({ bytes }: DecodedFrame): boolean {
+  return bytes.some((_, i) => isMasked(bytes, i));
 }
 
 /** Returns whether a row is a gap or an incomplete frame, or stands for frames that have no row. */

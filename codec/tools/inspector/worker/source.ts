@@ -31,6 +31,7 @@ export const decompressors = { zstd: createZstdDecompressor((ondata) => new Deco
 
 /** What notes and errors call the field in which the user names a message. */
 export const AS_LABEL = '"Read as"';
+export const HOW_TO_UNMASK = 'click Open…, select "Show everything" and apply the options.';
 
 /** Small, so that the first rows appear quickly. */
 const FIRST_CHUNK_BYTES = 64 * 1024;
