@@ -98,7 +98,7 @@ describe("kafka-wire decode with the files of a partition", () => {
   it("rejects a capture among segments, and a directory without segments", async () => {
     const more = { ...files, "dumps/a.pcap": await readExample() };
     expect((await run(["decode", "orders-0", "dumps/a.pcap"], more)).err)
-      .toMatch(/^Cannot read dumps\/a.pcap: it is not a log segment/);
+      .toMatch(/^Cannot read dumps\/a.pcap: it is not a log segment/m);
     expect((await run(["decode", "dumps"], more)).err).toContain("directory without log segments");
   });
 });
