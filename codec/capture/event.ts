@@ -629,8 +629,10 @@ export interface CaptureStatistics {
 export interface SkippedCounts {
   /** Packets of a link type that is not supported. */
   readonly unsupportedLinkPackets: number;
-  /** Packets whose link, IP or TCP headers are invalid or incomplete. */
+  /** Packets whose link, IP or TCP headers are invalid or incomplete, including `ipFragments`. */
   readonly unreadablePackets: number;
+  /** IP fragments that may carry TCP. They are not reassembled. */
+  readonly ipFragments: number;
   /** Packets that do not contain IP, such as ARP. */
   readonly nonIpPackets: number;
   /** IP packets that do not contain TCP, such as DNS or an encrypted tunnel. */

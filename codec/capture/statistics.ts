@@ -14,6 +14,7 @@ export function createSkipCounters(): SkipCounters {
   return {
     unsupportedLinkPackets: 0,
     unreadablePackets: 0,
+    ipFragments: 0,
     nonIpPackets: 0,
     nonTcpPackets: 0,
     otherPortConnections: 0,

@@ -18,9 +18,9 @@ describe("the note on what a report could not read", () => {
   const CASES: [name: string, event: CaptureEvent, note: string][] = [
     ["a masked message", response({}, { masked: "text" }), "1 message could not be decoded"],
     ["a malformed message", undecodable(), "1 message could not be decoded"],
-    ["a message with a hole", response({}, { range: byteRange(99, 1) }), "were not captured"],
+    ["a message with a hole", response({}, { range: byteRange(99, 1) }), "segments were missing"],
     ["a response without a request", undecodable({ reason: "orphan" }), "lack of a request"],
-    ["lost packets", gap(), "were not captured"],
+    ["lost packets", gap(), "segments were missing"],
     ["the rest of a frame", gap({ cause: "capture-start" }), "not a whole frame"],
     ["a truncated file", warning("capture-truncated"), "1 file had truncated or corrupt data"],
     ["a corrupt file", warning("capture-corrupt"), "1 file had truncated or corrupt data"],

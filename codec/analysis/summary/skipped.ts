@@ -9,6 +9,7 @@ type Reason = Exclude<keyof SkippedCounts, "unsupportedLinkPackets">;
 
 const DESCRIPTIONS: Readonly<Record<Reason, readonly [unit: string, reason: string]>> = {
   unreadablePackets: ["packet", "invalid or incomplete headers"],
+  ipFragments: ["packet", "IP fragments are not reassembled"],
   nonIpPackets: ["packet", "not IP"],
   nonTcpPackets: ["packet", "not TCP"],
   otherPortConnections: ["connection", "failed or empty, and not to a known broker port"],
@@ -31,7 +32,8 @@ export function formatSkipped({ skipped, skippedLinkTypes }: CaptureSummary): st
     `${formatCount(packets, "packet")} skipped: unsupported link type ${linkType}`
   );
   for (const [name, [unit, reason]] of Object.entries(DESCRIPTIONS)) {
-    const count = skipped[name as Reason];
+    const count = skipped[name as Reason] -
+      (name === "unreadablePackets" ? skipped.ipFragments : 0);
     if (count > 0) lines.push(`${formatCount(count, unit)} skipped: ${reason}`);
   }
   return lines;

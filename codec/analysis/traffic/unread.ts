@@ -32,7 +32,7 @@ const FLAWS = {
   "unidentified": ["connection", "had an unknown protocol"],
   "one-way": ["connection", "had messages in only one direction"],
   "snaplen": ["place", "lacked data because of the snap length"],
-  "lost-segment": ["place", "lacked data because packets were not captured"],
+  "lost-segment": ["place", "lacked data because TCP segments were missing"],
   "encrypted": ["place", "lacked data because it could not be decrypted"],
   "discarded": ["place", "lacked data because of a memory limit"],
   "masked": ["message", "had been masked when the file was written"],
@@ -40,6 +40,7 @@ const FLAWS = {
   "fragment": ["place", "had bytes that are not a whole frame"],
   "dropped": ["packet", "got dropped by the capture tool"],
   "unreadable": ["packet", "could not be read"],
+  "ip-fragment": ["packet", "got skipped, because IP fragments are not reassembled"],
   "orphan": ["response", "could not be decoded for lack of a request"],
   "undecodable": ["message", "could not be decoded"],
   "skipped": ["message", "had only the header decoded, and no error codes or other fields"],
@@ -83,8 +84,10 @@ export class Unread {
   /** Returns how often each flaw has occurred, which may be 0. */
   count(statistics: CaptureStatistics | undefined): Map<Flaw, number> {
     const { unsupportedLinkPackets = 0, unreadablePackets = 0 } = statistics?.skipped ?? {};
+    const fragments = statistics?.skipped.ipFragments ?? 0;
     return new Map(this.#counts).set("dropped", statistics?.lostPackets ?? 0)
-      .set("unreadable", unsupportedLinkPackets + unreadablePackets);
+      .set("unreadable", unsupportedLinkPackets + unreadablePackets - fragments)
+      .set("ip-fragment", fragments);
   }
 
   /** Returns a paragraph on what a report could not count, or nothing if it has counted all. */

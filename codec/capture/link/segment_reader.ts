@@ -82,9 +82,8 @@ export class SegmentReader {
     const mayHaveTcp = protocol === UDP
       ? findUdpTunnel(this.#cursor)
       : protocol === TCP || mayCarryTunnel(protocol);
-    if (mayHaveTcp) return FRAGMENT;
-    this.#skipped.nonTcpPackets++;
-    return undefined;
+    this.#skipped[mayHaveTcp ? "ipFragments" : "nonTcpPackets"]++;
+    return mayHaveTcp ? FRAGMENT : undefined;
   }
 
   #readIcmp(): Unreachable | undefined {

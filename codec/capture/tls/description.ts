@@ -41,7 +41,8 @@ const FAILURES: Readonly<Record<TlsFailure, { summary: string; advice?: string }
   "no-handshake": {
     summary: "the handshake was not captured",
     advice: "A TLS connection cannot be decrypted without its handshake. Start the capture " +
-      "before the client connects, and capture whole packets in both directions.",
+      "before the client connects, and capture whole packets in both directions. That does not " +
+      "help if the decoder has skipped IP fragments, or has reached limits.connections.",
   },
   "no-server-hello": {
     summary: "the server closed the connection without a ServerHello",

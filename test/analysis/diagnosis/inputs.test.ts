@@ -134,7 +134,7 @@ describe("a frame that cannot be read completely", () => {
 
   it("is reported if it was decoded although bytes are missing", () => {
     expect(add(PING, { ...PONG, range: byteRange(344, 10) }).read())
-      .toMatchObject([{ detail: expect.stringContaining("packets were not captured") }]);
+      .toMatchObject([{ detail: expect.stringContaining("TCP segments were missing") }]);
   });
 
   it("shows a late response, unless only its end is late", () => {
