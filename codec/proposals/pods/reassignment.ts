@@ -73,6 +73,8 @@ export interface ReassignmentPlan {
       | "TOO_FEW_RACKS"
       | "BROKER_UNAVAILABLE";
     readonly pods: readonly string[];
+    /** Text that names the unavailable broker, or compares the numbers of brokers or racks. */
+    readonly detail?: string;
   }[];
 }
 
@@ -144,11 +146,12 @@ export function planReassignment(
       const mayStay = (id: number) => isolation.mayHost(brokersById.get(id)?.pod, home);
       const removed = [...new Set(replicas.filter((id) => !mayStay(id)))];
       if (removed.length === 0) continue;
-      const added = getLeader(current) < 0
-        ? "BROKER_UNAVAILABLE"
+      const offline = getLeader(current) < 0 && `it is offline (replicas: ${replicas.join(", ")})`;
+      const added = offline
+        ? { reason: "BROKER_UNAVAILABLE", detail: offline } as const
         : selector.replace(removed, replicas.filter(mayStay), home);
-      if (typeof added === "string") {
-        impossible.push({ topic, partition, reason: added, pods: isolation.listHostPods(home) });
+      if ("reason" in added) {
+        impossible.push({ topic, partition, ...added, pods: isolation.listHostPods(home) });
         continue;
       }
       moves.push({ topic, partition, removed, added });
@@ -231,8 +234,12 @@ class ReplacementSelector {
     removed: readonly number[],
     kept: readonly number[],
     home: string | null,
-  ): number[] | ReassignmentPlan["impossible"][number]["reason"] {
-    if (!kept.every((id) => this.#usableIds.has(id))) return "BROKER_UNAVAILABLE";
+  ): number[] | Pick<ReassignmentPlan["impossible"][number], "reason" | "detail"> {
+    const getBroker = (id: number) => this.#brokersById.get(id);
+    const unusable = kept.filter((id) => !this.#usableIds.has(id))
+      .map((id) => `broker ${id}, which is ${getBroker(id)?.isCordoned ? "cordoned" : "down"}`);
+    const stranded = `it would keep a replica on ${unusable.join(", and on ")}`;
+    if (unusable.length > 0) return { reason: "BROKER_UNAVAILABLE", detail: stranded };
     const { candidates, rackCount } = this.#findCandidates(home);
     this.#comparisons += candidates.length * removed.length;
     if (this.#comparisons > MAX_COMPARISONS) {
@@ -242,7 +249,8 @@ class ReplacementSelector {
       );
     }
 
-    const getBroker = (id: number) => this.#brokersById.get(id);
+    const before = [...kept, ...removed].map(getBroker);
+    const shortage = `needs ${before.length}, has ${candidates.length}`;
     const getRack = (id: number) => getBroker(id)?.rack;
     const usedIds = new Set(kept);
     const usedRacks = new Set(kept.map(getRack));
@@ -255,17 +263,18 @@ class ReplacementSelector {
         if (rack === removedRack) return podPenalty;
         return podPenalty + (vacatedRacks.has(rack) ? 1 : 2);
       });
-      if (id === undefined) return "TOO_FEW_BROKERS";
+      if (id === undefined) return { reason: "TOO_FEW_BROKERS", detail: shortage };
       usedIds.add(id);
       usedRacks.add(getRack(id));
       added.push(id);
     }
-    const before = [...kept, ...removed].map(getBroker);
     // Kafka spreads the replicas over as many racks as the cluster has. In a pod with fewer,
     // a partition could never get that back, even if it does not have it now.
-    const hasTooFewRacks = countRacks([...usedIds].map(getBroker)) < countRacks(before) ||
-      rackCount < Math.min(before.length, this.#rackCount);
-    if (this.#keepsRacks && hasTooFewRacks) return "TOO_FEW_RACKS";
+    const [racks, needed] = rackCount < Math.min(before.length, this.#rackCount)
+      ? [rackCount, Math.min(before.length, this.#rackCount)]
+      : [countRacks([...usedIds].map(getBroker)), countRacks(before)];
+    const detail = `needs ${needed}, has ${racks}`;
+    if (this.#keepsRacks && racks < needed) return { reason: "TOO_FEW_RACKS", detail };
     for (const id of removed) addCount(this.#replicaCounts, id, -1);
     for (const id of added) addCount(this.#replicaCounts, id, 1);
     return added;

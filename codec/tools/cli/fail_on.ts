@@ -1,6 +1,7 @@
 import type { Finding } from "../../analysis/diagnosis/types.ts";
 import type { Arguments, Option } from "./arguments.ts";
 import { ExitStatus } from "./errors.ts";
+import type { Output } from "./output.ts";
 
 /** The lowest severity of a finding that makes a command fail. */
 export type FailOn = "error" | "warning";
@@ -25,14 +26,17 @@ export function parseFailOn(args: Arguments): FailOn | undefined {
 /**
  * Returns the exit status for a result. Without `failOn`, every result is a success.
  *
- * @param overlooked The highest severity that a problem could have without being among `findings`.
+ * @param doubts Why `findings` may lack a problem of each severity. Printed if the status is 4.
  */
 export function getExitStatus(
   failOn: FailOn | undefined,
   findings: readonly Pick<Finding, "severity">[],
-  overlooked: FailOn | undefined,
+  doubts: { readonly [severity in FailOn]?: string | false | undefined },
+  output: Output,
 ): number {
-  const fails = (severity?: string) => failOn && (severity === "error" || severity === failOn);
+  const fails = (severity: string) => failOn && (severity === "error" || severity === failOn);
   if (findings.some(({ severity }) => fails(severity))) return ExitStatus.FAILURE;
-  return fails(overlooked) ? ExitStatus.UNDECIDED : ExitStatus.SUCCESS;
+  const doubt = failOn && (doubts.error || doubts[failOn]);
+  if (doubt) output.printError(`--fail-on ${failOn} cannot pass. ${doubt}`);
+  return doubt ? ExitStatus.UNDECIDED : ExitStatus.SUCCESS;
 }

@@ -165,9 +165,10 @@ describe("planReassignment", () => {
     const some = brokers.filter(({ id }) => id !== 5)
       .map((broker) => ({ ...broker, isFenced: broker.id === 0 }));
     const plan = planReassignment({ brokers: some, topics, rules });
+    const detail = "needs 3, has 2";
     expect(plan.impossible).toEqual([
-      { topic: "t", partition: 0, reason: "TOO_FEW_BROKERS", pods: ["main"] },
-      { topic: "t", partition: 1, reason: "TOO_FEW_BROKERS", pods: [CANARY] },
+      { topic: "t", partition: 0, reason: "TOO_FEW_BROKERS", pods: ["main"], detail },
+      { topic: "t", partition: 1, reason: "TOO_FEW_BROKERS", pods: [CANARY], detail },
     ]);
     expect(plan.moves.map(({ partition }) => partition)).toEqual([3]);
   });

@@ -22,6 +22,7 @@ describe("kafka-wire check", () => {
     const lenient = await check(bootstrapServers, "", ...args, "--json");
     await consumer.close();
     expect(strict.text).toContain("It is not known whether the group makes progress.");
+    expect(strict.err).toContain("--fail-on warning cannot pass. It is not known whether");
     expect(JSON.parse(lenient.out).steps.at(-1)).toMatchObject({ reason: "undecided" });
     expect([strict.status, lenient.status]).toEqual([4, 0]);
   });

@@ -87,7 +87,9 @@ describe("kafka-wire pods with a metadata log", () => {
     const { status, out, err } = await runPods("--canary-interval 2 --plan", leaking);
     expect([status, err]).toEqual([
       1,
-      "Warning: Replicas stay on the brokers without a pod: 5. Add --pod for them.\n",
+      "Warning: These brokers are down: 5.\n" +
+      "Warning: Replicas stay on the brokers without a pod: 5. Add --pod for them.\n" +
+      "The plan moves 2 of 4 partitions: 1 to pod canary-broker, 1 to pod main.\n",
     ]);
     expect(out).toBe(
       '{"version":1,"partitions":[{"topic":"orders","partition":1,"replicas":[3,4]},' +
@@ -108,7 +110,7 @@ describe("kafka-wire pods with a metadata log", () => {
     const plan = await runPods("--canary-interval 2 --plan", good);
     expect(plan).toMatchObject({
       out: '{"version":1,"partitions":[]}\n',
-      err: "The plan contains no moves.\n",
+      err: "Warning: These brokers are down: 5.\nThe plan contains no moves.\n",
     });
     expect(splitLines((await runPods("--canary-interval 0", good)).out).length).toBe(6);
   });
@@ -128,7 +130,7 @@ describe("kafka-wire pods with a metadata log", () => {
     const lines = splitLines(err);
     expect(lines.length).toBe(23);
     expect(lines[0]).toBe(
-      "Warning: Cannot move orders-1: too few active brokers in pod canary-broker can take a replica",
+      "Warning: Cannot move orders-1: too few active brokers in pod canary-broker can take a replica (needs 2, has 1)",
     );
     expect(lines.slice(20)).toEqual([
       "Warning: 3 more partitions cannot be moved",

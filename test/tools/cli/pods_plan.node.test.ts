@@ -59,7 +59,9 @@ describe("a plan for a live cluster", () => {
         status: 1,
         moves: { length: 1 },
         err: expect.stringContaining(
-          `too few racks in pod ${pod}. To move it anyway, add --disable`,
+          `too few racks in pod ${pod} (needs 3, has ${
+            pod === CANARY ? 1 : 2
+          }). To move it anyway, add --disable`,
         ),
       });
       expect(await run("--plan --disable-rack-aware"))
@@ -93,7 +95,11 @@ describe("a plan for a live cluster", () => {
     const { cluster, run } = setUp("abcabc", { topics: [{ name: "t", assignments: [[1], [3]] }] });
     cluster.stop(3);
     expect(await run("--plan"))
-      .toMatchObject({ status: 1, moves: [], err: expect.stringContaining("it is offline") });
+      .toMatchObject({
+        status: 1,
+        moves: [],
+        err: expect.stringContaining("t-1: it is offline (replicas: 3)"),
+      });
   });
 
   it("covers one topic before Kafka 4.0, while a broker of another is down", async () => {
@@ -112,7 +118,7 @@ describe("a plan for a live cluster", () => {
     const topics = [{ name: "other", partitions: [{ partitionIndex: 0, replicas: [5] }] }];
     throwOnError(await admin.call(AlterPartitionReassignments, { topics }));
     expect(await run("--plan --topic orders"))
-      .toMatchObject({ status: 1, out: "", err: expect.stringContaining("is running") });
+      .toMatchObject({ status: 1, out: "", err: expect.stringContaining("running for other-0.") });
     const { out } = await run();
     expect([out.includes("is running"), out.includes("--plan")]).toEqual([true, false]);
   });
@@ -130,8 +136,8 @@ describe("a plan for a live cluster", () => {
     const audit = (line = "") => run(`--pod ${CANARY}=7 --fail-on error ${line}`);
     // The audit still fails, because a rollout waits for it to pass.
     const { status, out } = await audit();
-    expect([status, out.match(/LEAK|UNDERSIZED|replicas are moving/g)])
-      .toEqual([1, ["LEAK", "replicas are moving"]]);
+    expect([status, out.match(/LEAK|UNDERSIZED|running for orders-1/g)])
+      .toEqual([1, ["LEAK", "running for orders-1"]]);
     expect((await audit("--ndjson")).out.match(/LEAK|UNDERSIZED/g)).toEqual(["LEAK"]);
     cluster.stop(6);
     expect((await audit()).out).toContain("(needs 3)");
@@ -203,7 +209,29 @@ describe("a plan for a live cluster", () => {
     expect(await run("--plan")).toMatchObject({
       status: 1,
       moves: [{ partition: 1 }],
-      err: expect.stringContaining("would keep a replica on a broker that is down"),
+      err: expect.stringContaining("orders-0: it would keep a replica on broker 2, which is down"),
+    });
+  });
+
+  it("names the cordoned broker that would keep a replica", async () => {
+    const { run, setDirs } = setUp();
+    setDirs(2, { isCordoned: true });
+    expect((await run("--plan")).err)
+      .toContain("orders-0: it would keep a replica on broker 2, which is cordoned");
+  });
+
+  it("says how many partitions move to each pod, and which brokers are down", async () => {
+    const { cluster, run } = setUp("aaaaaa", {
+      topics: [{ name: "orders", assignments: [[4, 1], [1, 2], [1, 2], [1, 2]] }],
+    });
+    cluster.stop(6);
+    expect(await run("--plan")).toMatchObject({
+      status: 0,
+      moves: { length: 3 },
+      err: expect.stringContaining(
+        "Warning: These brokers are down: 6.\n" +
+          "The plan moves 3 of 4 partitions: 1 to pod main, 2 to pod canary-broker.\n",
+      ),
     });
   });
 
@@ -259,7 +287,7 @@ describe("a plan from a file", () => {
   it("is not made from a log that ends during a reassignment", async () => {
     const growing = partitionChange("a", 1, { replicas: [1, 2], addingReplicas: [2] });
     expect(await runPods("--plan f", metadataLog(...leaking, growing)))
-      .toMatchObject({ status: 1, out: "", err: expect.stringContaining("is running") });
+      .toMatchObject({ status: 1, out: "", err: expect.stringContaining("running for orders-1.") });
     const grown = partitionChange("a", 1, { addingReplicas: [] });
     expect((await runPods("--plan f", metadataLog(...leaking, growing, grown))).status).toBe(0);
   });
@@ -360,6 +388,8 @@ it("on random clusters, a plan keeps replicas and racks, and status 0 means a pa
     }
     const audit = await runPods("--fail-on error f", toLog(after));
     expect(status === 0, `seed ${seed}`).toBe(audit.status === 0);
+    expect(audit.err.includes("The pods of these brokers are not known: "), `seed ${seed}`)
+      .toBe(audit.status === 4);
     statuses.add(audit.status);
   }
   expect(statuses).toEqual(new Set([0, 1, 4]));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { ApiKey, ErrorCode } from "kafka-wire/messages";
 import { concat } from "../../support/bytes.ts";
-import { conversation, pcapFile } from "../../support/capture_writer.ts";
+import { conversation, ethernet, ipv4Fragments, pcapFile } from "../../support/capture_writer.ts";
 import { readRepoFile } from "../../support/read_file.ts";
 import { request, response } from "./frames.ts";
 import { readExample, readRecording, runCli } from "./run_cli.ts";
@@ -45,6 +45,22 @@ function addTls(port: number): Uint8Array {
     fin: false,
   });
   return concat(createCapture([]), pcapFile(packets).subarray(PCAP_HEADER_BYTES));
+}
+
+/** Returns a capture of a connection in which every packet over 200 bytes is in IP fragments. */
+function fragment(requests: Uint8Array[], responses: Uint8Array[]): Uint8Array {
+  const [client, server] = [
+    { address: "10.0.0.1", port: 40_001 },
+    { address: "10.0.0.2", port: 9092 },
+  ];
+  return pcapFile(
+    conversation({ client, server, requests, responses }).flatMap((packet) => {
+      if (packet.data.length <= 200) return packet;
+      const [from, to] = [26, 30].map((at) => packet.data.subarray(at, at + 4).join("."));
+      return ipv4Fragments(from!, to!, packet.data.subarray(34), 160)
+        .map((ip) => ({ ...packet, data: ethernet(ip) }));
+    }),
+  );
 }
 
 const plain = await readExample();
@@ -109,19 +125,47 @@ describe("a report on a capture", () => {
   });
 });
 
+describe("a capture with IP fragments", () => {
+  const ids = [1, 2, 3];
+  const brokers = [{ nodeId: 1, host: "b".repeat(200), port: 9092 }];
+  const plaintext = fragment(
+    ids.map((id) => request(ApiKey.Metadata, 12, id, {})),
+    ids.map((id) => response(ApiKey.Metadata, 12, id, id === 2 ? { brokers } : {})),
+  );
+  const hello = concat([22, 3, 1, 0, 200, 1], new Uint8Array(199));
+  const data = Uint8Array.of(23, 3, 3, 0, 3, 1, 2, 3);
+
+  for (
+    const [name, file] of [
+      ["plaintext", plaintext],
+      ["TLS", fragment([hello, data], [data])],
+    ] as const
+  ) {
+    it(`is not blamed on the recording: ${name}`, async () => {
+      const { out, err } = await run("diagnose --json", file);
+      const { detail, advice } = JSON.parse(out).findings.at(-1);
+      expect(detail).toContain("2 packets got skipped, because IP fragments are not reassembled.");
+      expect(advice).toBe("Record with kafka-wire proxy, which IP fragments do not affect.");
+      expect(out + err).not.toMatch(/not captured|invalid or incomplete|could not be read\./);
+    });
+  }
+});
+
 describe("kafka-wire diagnose --fail-on error", () => {
   for (
-    const [name, file, status] of [
-      ["has no readable response", encrypted, 4],
-      ["has cut packets", cut, 4],
-      ["also has a broker's TLS connection", mixed, 4],
+    const [name, file, status, reason] of [
+      ["has no readable response", pcapFile([]), 4, "No response could be read"],
+      ["is encrypted", encrypted, 4, "could not be decrypted"],
+      ["has cut packets", cut, 4, "snap length"],
+      ["also has a broker's TLS connection", mixed, 4, "could not be decrypted"],
       ["also has a web server's TLS connection", addTls(443), 0],
-      ["also has an unfinished TLS connection to a broker", addTls(9093), 4],
+      ["also has an unfinished TLS connection to a broker", addTls(9093), 4, "not be decrypted"],
       ["is only short", createCapture([]), 0],
     ] as const
   ) {
     it(`exits with ${status} if the capture ${name}`, async () => {
-      expect((await run("diagnose --fail-on error", file)).status).toBe(status);
+      const err = reason ? expect.stringMatching(`--fail-on error cannot pass.*${reason}`) : "";
+      expect(await run("diagnose --fail-on error", file)).toMatchObject({ status, err });
       expect((await run("diagnose", file)).status).toBe(0);
     });
   }

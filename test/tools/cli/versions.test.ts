@@ -181,6 +181,20 @@ describe("kafka-wire versions --fail-on", () => {
     }
   });
 
+  it("says why it exits with 4", async () => {
+    for (
+      const [failOn, files, reason] of [
+        ["warning", { q: metadata }, "lacks a broker's list of versions"],
+        ["error", { q: requests, s: responses }, "a version that no broker lists"],
+        ["error", { a: await readRecording("tls.pcap") }, "4 TLS connections could not be"],
+      ] as const
+    ) {
+      const args = ["versions", "--fail-on", failOn, ...Object.keys(files)];
+      expect(await runCli(args, files))
+        .toMatchObject({ status: 4, err: expect.stringContaining(reason) });
+    }
+  });
+
   async function listStatuses(files: Record<string, Uint8Array>): Promise<number[]> {
     const runs = [[], ["--fail-on", "error"], ["--fail-on", "warning"]]
       .map((options) => runCli(["versions", ...options, ...Object.keys(files)], files));

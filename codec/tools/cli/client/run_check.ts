@@ -36,14 +36,15 @@ export async function runCheck(args: Arguments, output: Output): Promise<number>
   const count = (severity: string) => findings.filter((it) => it.severity === severity).length;
   const problems = ["error", "warning"].filter(count).map((it) => formatCount(count(it), it));
   const reasons = new Set(steps.flatMap(({ reason }) => reason ?? []));
+  const doubt = reasons.has("undecided") && "It is not known whether the group makes progress.";
   const verdict = [
     problems.length > 0
       ? `Found ${problems.join(" and ")}.`
-      : reasons.has("undecided")
+      : doubt
       ? "Inconclusive."
       : `No problems found${reasons.size > 0 ? " in the steps that could be checked" : ""}.`,
     reasons.has("failed") && "The result is incomplete: see the unchecked steps.",
-    reasons.has("undecided") && "It is not known whether the group makes progress.",
+    doubt,
   ].filter(Boolean).join(" ");
   print(
     args.has("json")
@@ -52,7 +53,7 @@ export async function runCheck(args: Arguments, output: Output): Promise<number>
   );
   await printing;
   // A stuck group is a warning.
-  return getExitStatus(failOn, findings, reasons.has("undecided") ? "warning" : undefined);
+  return getExitStatus(failOn, findings, { warning: doubt }, output);
 }
 
 function formatStep({ result, title, finding }: CheckStep, width: number): string[] {

@@ -52,10 +52,12 @@ Examples:
         ? [formatJsonLine({ verdict, findings, examined })]
         : formatDiagnosis(findings, examined, output.proseWidth),
     );
-    const mayHideError = examined.responses === 0 || examined.encryptedBrokers || examined.flaw;
-    if (mayHideError) return getExitStatus(failOn, findings, "error");
+    const error = examined.flaw && `No check can pass: ${examined.flaw}.` ||
+      !!examined.encryptedBrokers && "A TLS connection to a broker could not be decrypted." ||
+      examined.responses === 0 && "No response could be read.";
     // What a short capture cannot rule out, such as a stuck group, is a warning.
-    return getExitStatus(failOn, findings, verdict === "inconclusive" ? "warning" : undefined);
+    const warning = verdict === "inconclusive" && "The diagnosis is inconclusive.";
+    return getExitStatus(failOn, findings, { error, warning }, output);
   },
 };
 

@@ -24,11 +24,11 @@ import {
   type Canaries,
   formatAudit,
   formatClusterHeading,
+  formatMoving,
   formatPodTable,
-  REASSIGNING,
 } from "../pods/format.ts";
 import { readClusterFromLog } from "../pods/metadata_log.ts";
-import { adviseOnPlan, mayHideError, type PlanLimits, printPlan } from "../pods/plan.ts";
+import { adviseOnPlan, findDoubt, type PlanLimits, printPlan } from "../pods/plan.ts";
 import { applyPods, parsePods, POD_OPTION } from "../pods/pod_option.ts";
 
 /** What the command has read, with a name for the heading. A capture can have several clusters. */
@@ -142,8 +142,9 @@ async function runPods(args: Arguments, io: CliIo, output: Output): Promise<numb
         args.has("ndjson") ? formatAsJson(audits) : formatAsText(name, audits, canaries, advise),
       );
       const findings = audits.flatMap((it) => it.findings);
-      const isUnsure = isPartial || mayHideError(clusters.flatMap((it) => it.topics), findings);
-      status = getExitStatus(failOn, findings, isUnsure ? "error" : undefined);
+      const error = isPartial && "A part of the input could not be read." ||
+        findDoubt(clusters.flatMap((it) => it.topics), findings);
+      status = getExitStatus(failOn, findings, { error }, output);
     }
   } catch (error) {
     // The pods functions reject a cluster that exceeds their limits.
@@ -171,12 +172,12 @@ async function readFromBrokers(args: Arguments, io: CliIo, output: Output): Prom
   const unused = CAPTURE_OPTIONS.find(({ name }) => args.has(name));
   if (unused) throw args.usageError(`--${unused.name} requires an input file.`);
   const { readLiveCluster } = await import("../pods/live_cluster.ts");
-  const { cluster, obstacle } = await readLiveCluster(args, io, output);
+  const { cluster, ...limits } = await readLiveCluster(args, io, output);
   const name = `Cluster ${formatString(cluster.clusterId ?? "unknown")}`;
   // Brokers leave out the topics that they deny, without saying whether there are any.
   const mayLackTopics = args.has("canary-interval") && !args.has("topic");
   const notes = mayLackTopics ? ["This covers the topics that you may see."] : [];
-  return { name, clusters: [cluster], notes, isPartial: false, obstacle };
+  return { name, clusters: [cluster], notes, isPartial: false, ...limits };
 }
 
 async function readFromFiles(args: Arguments, io: CliIo, output: Output): Promise<Source> {
@@ -198,7 +199,7 @@ function readClusters(
   return input.read(async (firstFile, isLog) => {
     if (isLog) {
       const events = readMetadataLog(input, paths, firstFile);
-      const { isReassigning, ...cluster } = await readClusterFromLog(
+      const { moving, ...cluster } = await readClusterFromLog(
         events,
         (code, text) => input.warn({ code, text }),
       );
@@ -206,7 +207,7 @@ function readClusters(
         clusters: [{ ...cluster, clusterId: cluster.clusterId ?? null }],
         notes: [],
         isPartial: input.hasWarned,
-        obstacle: isReassigning ? REASSIGNING : undefined,
+        moving: formatMoving(moving),
         doubt: input.hasWarned ? "The log is incomplete, so the plan may be too." : undefined,
       };
     }

@@ -22,6 +22,7 @@ import { formatJsonLine } from "../json_line.ts";
 type Client = Omit<ClientSummary, "clientId">;
 
 const MAX_ADDRESSES = 3;
+const NO_VERSIONS = "The input lacks a broker's list of versions. Capture clients as they connect.";
 /** The flaws of a capture with which `diagnose --fail-on error` does not pass either. */
 const SEVERE_FLAWS: readonly Flaw[] = ["tls", "snaplen", "damaged"];
 
@@ -80,11 +81,11 @@ FILE is any capture that "kafka-wire decode" accepts.`,
     const apis = counted.flatMap(({ apis }) => apis);
     const findings = apis.map((api) => ({ severity: findSeverity(api) }));
     const flaws = unread.count(reading.statistics);
-    const mayHideError = counted.length === 0 || apis.some(isNotOffered) ||
-      SEVERE_FLAWS.some((flaw) => flaws.get(flaw));
-    if (mayHideError) return getExitStatus(failOn, findings, "error");
-    const isUnsure = notes.length > 0 || apis.some(({ offered }) => offered.length === 0);
-    return getExitStatus(failOn, findings, isUnsure ? "warning" : undefined);
+    const error = SEVERE_FLAWS.some((flaw) => flaws.get(flaw)) && notes[0] ||
+      counted.length === 0 && "The input has no client." ||
+      apis.some(isNotOffered) && "A client has used a version that no broker lists.";
+    const warning = notes[0] || apis.some(({ offered }) => offered.length === 0) && NO_VERSIONS;
+    return getExitStatus(failOn, findings, { error, warning }, output);
   },
 };
 

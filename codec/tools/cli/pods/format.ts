@@ -16,9 +16,6 @@ export interface Canaries {
   readonly pod: string;
 }
 
-export const REASSIGNING =
-  "A reassignment is running, so replicas are moving. Plan when it has finished.";
-
 const MAX_LISTED = 8;
 const MAX_LISTED_ISSUES = 20;
 const POD_ADVICE =
@@ -86,7 +83,7 @@ function formatSpread({ min, max }: PodDescription["leaderSpread"]): string {
 /** Returns sorted broker IDs with consecutive ones as ranges, such as `1, 3-7`. */
 export function formatBrokerIds(ids: readonly number[]): string {
   const ranges: [first: number, last: number][] = [];
-  for (const id of ids.toSorted((a, b) => a - b)) {
+  for (const id of [...new Set(ids)].sort((a, b) => a - b)) {
     const range = ranges.at(-1);
     if (range?.[1] === id - 1) range[1] = id;
     else ranges.push([id, id]);
@@ -134,39 +131,51 @@ function formatIssueRow({ code, topic, partition, brokers, pods, expected }: Pod
 
 /** Returns why a plan may lack moves, so that an empty one is not taken for a correct placement. */
 export function formatPlanGaps(issues: readonly PodFinding[]): string[] {
-  const podless = new Set(
-    issues.flatMap(({ code, brokers }) => code === "UNLABELLED" ? brokers : []),
-  );
-  const gaps = podless.size === 0 ? [] : [
-    `Replicas stay on the brokers without a pod: ${
-      formatBrokerIds([...podless])
-    }. Add --pod for them.`,
+  const podless = issues.flatMap(({ code, brokers }) => code === "UNLABELLED" ? brokers : []);
+  const gaps = podless.length === 0 ? [] : [
+    `Replicas stay on the brokers without a pod: ${formatBrokerIds(podless)}. Add --pod for them.`,
   ];
   return gaps.concat(issues.flatMap(({ code, pods, brokers }) => {
     if (code === "DEAD_RULE") {
-      return `Pod ${formatNames(pods)} has no active broker to move canaries to. ${
-        brokers.length === 0 ? POD_ADVICE : `These are down: ${formatBrokerIds(brokers)}`
-      }`;
+      const advice = brokers.length === 0 ? ` ${POD_ADVICE}` : "";
+      return `Pod ${formatNames(pods)} has no active broker to move canaries to.${advice}`;
     }
     if (code !== "POD_UNKNOWN") return [];
-    return `Moves may be missing, because the pods of these brokers are uncertain: ${
-      formatBrokerIds(brokers)
-    }`;
+    const ids = formatBrokerIds(brokers);
+    return `Moves may be missing, because the pods of these brokers are uncertain: ${ids}`;
   }));
+}
+
+/** Returns why there can be no plan while these partitions are being reassigned, if any are. */
+export function formatMoving(partitions: readonly string[]): string | undefined {
+  if (partitions.length === 0) return undefined;
+  return `A reassignment is running for ${formatNames(partitions)}. Plan when it has finished.`;
+}
+
+/** Returns how many partitions a plan moves, and how many of them get a replica in each pod. */
+export function formatMoves(moves: ReassignmentPlan["moves"], cluster: PodCluster): string {
+  if (moves.length === 0) return "The plan contains no moves.";
+  const pods = new Map(cluster.brokers.map(({ id, pod }) => [id, pod]));
+  const targets = moves.flatMap(({ added }) => [...new Set(added.map((id) => pods.get(id)))]);
+  const counts = [...Map.groupBy(targets, (pod) => pod ?? null)].map(([pod, { length }]) =>
+    `${formatNumber(length)} to ${pod === null ? "unlabelled brokers" : `pod ${formatString(pod)}`}`
+  );
+  const total = formatCount(cluster.topics.flatMap((it) => it.partitions).length, "partition");
+  return `The plan moves ${formatNumber(moves.length)} of ${total}: ${counts.join(", ")}.`;
 }
 
 /** Returns why partitions are left out of a reassignment plan. */
 export function formatImpossibleMoves(moves: ReassignmentPlan["impossible"]): string[] {
-  const lines = moves.slice(0, MAX_LISTED_ISSUES).map(({ topic, partition, reason, pods }) => {
+  const lines = moves.slice(0, MAX_LISTED_ISSUES).map(({ topic, partition, pods, ...why }) => {
     const where = pods.length > 0 ? `in pod ${formatNames(pods)}` : "outside the canary pod";
     const causes = {
       PLACEMENT_OVERLAP: `the placement rules of pods ${formatNames(pods)} overlap`,
-      TOO_FEW_BROKERS: `too few active brokers ${where} can take a replica`,
-      TOO_FEW_RACKS: `too few racks ${where}. To move it anyway, add --disable-rack-aware.`,
-      BROKER_UNAVAILABLE:
-        "it is offline, or would keep a replica on a broker that is down or cordoned",
+      TOO_FEW_BROKERS: `too few active brokers ${where} can take a replica (${why.detail})`,
+      TOO_FEW_RACKS:
+        `too few racks ${where} (${why.detail}). To move it anyway, add --disable-rack-aware.`,
+      BROKER_UNAVAILABLE: why.detail,
     };
-    return `Cannot move ${formatString(topic)}-${partition}: ${causes[reason]}`;
+    return `Cannot move ${formatString(topic)}-${partition}: ${causes[why.reason]}`;
   });
   const omitted = moves.length - MAX_LISTED_ISSUES;
   if (omitted > 0) lines.push(`${formatCount(omitted, "more partition")} cannot be moved`);

@@ -15,7 +15,8 @@ import { queryCluster } from "../client/run_admin.ts";
 import type { CliIo } from "../io.ts";
 import type { Output } from "../output.ts";
 import type { KnownCluster } from "./cluster_collector.ts";
-import { REASSIGNING } from "./format.ts";
+import { formatMoving } from "./format.ts";
+import type { PlanLimits } from "./plan.ts";
 
 /**
  * Returns the brokers and topics of the cluster that the arguments name. With `--canary-interval`,
@@ -25,7 +26,7 @@ export function readLiveCluster(
   args: Arguments,
   io: CliIo,
   output: Output,
-): Promise<{ readonly cluster: KnownCluster; readonly obstacle?: string | undefined }> {
+): Promise<PlanLimits & { readonly cluster: KnownCluster }> {
   return queryCluster(args, io, output, async (_admin, reader) => {
     const names = args.has("topic") ? [...new Set(args.getAll("topic"))] : null;
     const read = () =>
@@ -44,7 +45,7 @@ export function readLiveCluster(
     const earlier = await askForMoves();
     const cluster = await read();
     const removals = new Map([...earlier, ...await askForMoves()]);
-    if (removals.size > 0) obstacle = REASSIGNING;
+    const moving = formatMoving([...removals.keys()]);
     const topics = cluster.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map((it) => ({
@@ -53,11 +54,11 @@ export function readLiveCluster(
       })),
     }));
     const brokers = await Promise.all(cluster.brokers.map(async (broker) => {
-      if (obstacle || broker.isFenced || args.has("ndjson")) return broker;
+      if (moving || obstacle || broker.isFenced || args.has("ndjson")) return broker;
       const question = `whether broker ${broker.id} is cordoned`;
       return { ...broker, isCordoned: !!await ask(question, () => isCordoned(reader, broker.id)) };
     }));
-    return { cluster: { ...cluster, brokers, topics }, obstacle };
+    return { cluster: { ...cluster, brokers, topics }, moving, obstacle };
   });
 }
 

@@ -40,7 +40,7 @@ const TOPIC_RECORD_TYPES: ReadonlySet<number> = new Set(Object.values(RecordType
 export async function readClusterFromLog(
   events: AsyncIterable<SegmentEvent>,
   warn?: (code: string, text: string) => void,
-): Promise<PodCluster & { readonly isReassigning: boolean }> {
+): Promise<PodCluster & { readonly moving: readonly string[] }> {
   const isWanted = (type: number) => type in BROKER_RECORD_TYPES || TOPIC_RECORD_TYPES.has(type);
   const records = await readCommittedRecords(events, isWanted);
   const warnIgnored = (
@@ -61,8 +61,7 @@ export async function readClusterFromLog(
     const problem = topics.replay(record);
     if (problem) warnIgnored(record, problem);
   }
-  const { isReassigning } = topics;
-  return { brokers: histories.flatMap(toBroker), topics: topics.toTopics(), isReassigning };
+  return { brokers: histories.flatMap(toBroker), topics: topics.toTopics(), moving: topics.moving };
 }
 
 /** Omits a broker that is unregistered, or whose registration record precedes the log. */
@@ -85,9 +84,12 @@ class TopicTable {
   readonly #topics = new Map<string, TopicState | null>();
   readonly #names = new Set<string | undefined>();
 
-  get isReassigning(): boolean {
-    return this.#topics.values().flatMap((topic) => topic?.partitions.values() ?? [])
-      .some((it) => it.addingReplicas.length + it.removingReplicas.length > 0);
+  get moving(): string[] {
+    return [...this.#topics].flatMap(([id, topic]) =>
+      [...topic?.partitions ?? []]
+        .filter(([, it]) => it.addingReplicas.length + it.removingReplicas.length > 0)
+        .map(([partition]) => `${topic!.name ?? id}-${partition}`)
+    );
   }
 
   /** Applies a record, or returns how it contradicts the earlier ones. */

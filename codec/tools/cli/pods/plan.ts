@@ -10,7 +10,7 @@ import {
 import { CliError, ExitStatus } from "../errors.ts";
 import { formatJsonLine } from "../json_line.ts";
 import type { Output } from "../output.ts";
-import { formatImpossibleMoves, formatPlanGaps, REASSIGNING } from "./format.ts";
+import { formatBrokerIds, formatImpossibleMoves, formatMoves, formatPlanGaps } from "./format.ts";
 
 type PlanOptions = Parameters<typeof planReassignment>[0];
 
@@ -21,53 +21,55 @@ const NO_RULES = "The plan contains no moves: --canary-interval 0 turns isolatio
 
 /** What the input shows about planning, besides its brokers and topics. */
 export interface PlanLimits {
-  /** Why there can be no plan. */
+  /** Says which partitions are being reassigned, if any are. There can then be no plan. */
+  readonly moving?: string | undefined;
+  /** Why else there can be no plan. */
   readonly obstacle?: string | undefined;
   /** Why a plan could be wrong. */
   readonly doubt?: string | undefined;
 }
 
-/** Returns whether an audit without errors could still have overlooked one. */
-export function mayHideError(
-  topics: readonly PodTopic[],
-  findings: readonly PodFinding[],
-): boolean {
-  return topics.length === 0 ||
-    findings.some(({ code }) => code === "POD_UNKNOWN" || code === "UNLABELLED");
+/** Returns why an audit without errors could still have overlooked one, or else `""`. */
+export function findDoubt(topics: readonly PodTopic[], findings: readonly PodFinding[]): string {
+  if (topics.length === 0) return "The input has no topics.";
+  const doubtful = findings.filter(({ code }) => code === "POD_UNKNOWN" || code === "UNLABELLED");
+  const ids = formatBrokerIds(doubtful.flatMap(({ brokers }) => brokers));
+  return ids && `The pods of these brokers are not known: ${ids}.`;
 }
 
 /**
- * Prints the plan to standard output, and what it leaves out to standard error. The exit status is 0
+ * Prints the plan to standard output, and its size and gaps to standard error. The exit status is 0
  * only if the audit passes for the planned placement.
  */
 export async function printPlan(
   options: PlanOptions,
-  { obstacle, doubt }: PlanLimits,
+  { moving, obstacle = moving, doubt }: PlanLimits,
   output: Output,
 ): Promise<number> {
   if (obstacle) throw new CliError(obstacle);
-  const { reassignment, impossible } = planReassignment(options);
+  const { reassignment, moves, impossible } = planReassignment(options);
   const topics = applyPlan(options.topics, reassignment);
   const { findings } = auditPlacement({ brokers: options.brokers, topics, rules: options.rules });
   const errors = new Set(findings.flatMap((it) => it.severity === "error" ? it.code : []));
   const warnings = [...formatPlanGaps(findings), ...formatImpossibleMoves(impossible)];
+  const down = options.brokers.flatMap(({ id, isFenced }) => isFenced ? id : []);
+  if (down.length > 0) warnings.unshift(`These brokers are down: ${formatBrokerIds(down)}.`);
   if (errors.size > 0) warnings.push(`The audit would still report ${[...errors].join(", ")}.`);
   if (doubt) warnings.push(doubt);
   for (const line of warnings) output.printError(`Warning: ${line}`);
-  if (options.rules.size === 0) output.printError(NO_RULES);
-  else if (reassignment.partitions.length === 0) output.printError("The plan contains no moves.");
+  output.printError(options.rules.size === 0 ? NO_RULES : formatMoves(moves, options));
   await output.print([formatJsonLine(reassignment)]);
-  const hasFailed = errors.size > 0 || doubt || mayHideError(topics, findings);
+  const hasFailed = errors.size > 0 || doubt || findDoubt(topics, findings);
   return hasFailed ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
 }
 
 /** Returns the last lines of an audit: that a plan would help, or else why not. */
 export function adviseOnPlan(
   options: PlanOptions,
-  { obstacle }: PlanLimits,
+  { moving, obstacle }: PlanLimits,
   findings: readonly PodFinding[],
 ): string[] {
-  if (obstacle === REASSIGNING) return ["", obstacle];
+  if (moving) return ["", moving];
   if (!findings.some(({ code }) => code === "LEAK" || code === "SPILL")) return [];
   if (obstacle) return ["", obstacle];
   try {
