@@ -23,7 +23,7 @@ import { KeyLog } from "./tls/key_log.ts";
 
 /**
  * The limits that valid traffic can reach. `elements` and `budget` apply to each message, as in
- * `DecodeLimits`. The fields before the error in a damaged message get half of the budget.
+ * `DecodeLimits`. The fields before the error in a damaged message get a third of the budget.
  */
 export interface CaptureLimits extends Pick<DecodeLimits, "elements" | "budget"> {
   /**

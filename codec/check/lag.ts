@@ -157,7 +157,8 @@ function reportStuck(session: Session, last: Sample, stuck: readonly Backlog[]):
     advice: committed === undefined
       ? `Check that the consumer commits, and is not blocked. ${adviseOnStart(last)}`
       : "Check the consumer's log. It may fail on the record at that offset, or be blocked or " +
-        "paused. If it commits even less often, set auto.commit.interval.ms for this check.",
+        `paused. If its commits are normally over ${formatSeconds(stillMs)} apart, set ` +
+        "auto.commit.interval.ms for this check.",
   });
 }
 

@@ -114,6 +114,7 @@ describe("checkCluster with a consumer that is not healthy", () => {
     await site.sleep(5_000);
     const { kinds, waits, text } = await check(site, GROUP);
     expect(kinds).toEqual(STUCK);
+    expect(text).toMatch(/If its commits are normally over \d+ s apart/);
     expect(waits.join()).toMatch(/Waiting for its commits in orders-0, up to 66 s/);
     expect(text).toContain("there for 66 s");
   }, ONE_BROKER);

@@ -469,11 +469,11 @@ describeCases("a consumer whose offset jumps", {
     (s) =>
       read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 910, { start: 500 })
         .fetch(5, 910, 990, { start: 905 }),
-    "error skipped-records…from 110 to 900, and the log reaches from 500 to 910.",
+    "error skipped-records…jumped from offset 110 to 900 in orders-0. The log starts at 500 and ends at 910.",
   ],
   "has no range if no later response shows it": [
     (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 900, OUT_OF_RANGE),
-    "error skipped-records…from 110 to 900. Retention",
+    "error skipped-records…110 to 900 in orders-0. Retention",
   ],
   "is an error even if packets were lost, because the broker rejected the offset": [
     all(
@@ -485,7 +485,7 @@ describeCases("a consumer whose offset jumps", {
   ],
   "starts again after an offset beyond the end": [
     (s) => start(s).fetch(3, 100, 100, OUT_OF_RANGE).fetch(4, 0, 10),
-    'error repeated-records: Group "g" went back 100 offsets…reaches from 0 to 10…beyond the end',
+    'error repeated-records: Group "g" went back 100 offsets…starts at 0 and ends at 10…beyond the end',
   ],
   "loses its committed offset": [
     (s) => read(s).fetchOffset(3, -1).fetchOffset(3.5, -1).fetch(4, 0, 10, { end: 110 }),
