@@ -190,7 +190,7 @@ function listEvents(
   if (!first?.event) return [createNote("unidentified", describeUnknown(bytes, asLabel))];
   const events = others.map(({ event }) => event!);
   const isMasked = readings.some(({ isGuess, event }) => isGuess && event!.masked);
-  const warning = isMasked ? `. With ${asLabel}, a masked guess may print a secret` : "";
+  const warning = isMasked ? `. ${asLabel} can reveal masked fields, which may hold a secret` : "";
   if (!first.isGuess) {
     const text = `The same bytes fit ${formatCount(events.length, "other reading")}${warning}`;
     return events.length > 0 ? [first.event, createNote(READINGS, text), ...events] : [first.event];

@@ -53,7 +53,7 @@ describe("decode with pasted bytes", () => {
   }
 
   it("warns that --as may print a secret only if a guess is masked", async () => {
-    const WARNING = "With --as, a masked guess may print a secret";
+    const WARNING = "--as can reveal masked fields, which may hold a secret";
     const untagged = framed(metadataResponse.subarray(4, 8), metadataResponse.subarray(9));
     expect((await paste(untagged)).out).toMatch(RegExp(`${WARNING}\n.*«masked»\n$`));
     expect((await paste(untagged, "--as", "MetadataResponse:12")).out).toContain(WARNING);
