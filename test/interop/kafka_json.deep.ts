@@ -41,7 +41,9 @@ it("parseJson reads the requests and responses in a broker's request log", async
     const api = registry.api(requestApiKey)!;
     for (const [{ name }, body] of [[api.request, request], [api.response, response]]) {
       if (!body) continue;
-      parseJson(findShape(name)!, JSON.stringify(body), requestApiVersion);
+      // The log has only the size of record batches, which Kafka's own converters cannot read either.
+      const text = JSON.stringify(body).replace(/"recordsSizeInBytes":\d+/g, '"records":""');
+      parseJson(findShape(name)!, text, requestApiVersion);
       names.add(name);
     }
   }

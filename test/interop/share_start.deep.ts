@@ -1,6 +1,7 @@
 // Where a new share group starts, on three brokers with ACLs that have never had one.
 
 import { existsSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { checkCluster } from "../../codec/check/mod.ts";
 import { AclOperation, CreateAcls } from "../../codec/protocol/catalog/mod.ts";
@@ -158,9 +159,10 @@ it("read_committed stalls a share group once the aborted records in a row reach 
     const options = { ...login("admin"), groupId: name, topics: [name] };
     await using worker = await connectShareConsumer(options);
     const jobs: string[] = [];
-    await worker.forEach((it) => void jobs.push(it.text()), {
-      signal: AbortSignal.timeout(20_000),
-    });
+    const reading = worker.forEach((it) => void jobs.push(it.text()));
+    await eventually(() => expect(worker.status().state).toBe("running"), WAIT_MS);
+    await sleep(15_000);
+    await Promise.all([worker.close(), reading]);
     return jobs;
   };
   expect(await read("few", 1_500, 2_000)).toEqual(["job"]);

@@ -22,7 +22,7 @@ function kitchenText(name: string, value: string): string {
   return text;
 }
 function kitchenField(name: string, value: string): unknown {
-  return (parseJson(kitchenShape, kitchenText(name, value), 0) as Record<string, unknown>)[name];
+  return Reflect.get(parseJson(kitchenShape, kitchenText(name, value), 0), name);
 }
 /** Returns the path and problem of the error for one replaced value. */
 function getProblem(name: string, value: string): string {
