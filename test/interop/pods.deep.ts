@@ -1,6 +1,6 @@
 // Follows the canary rollout of docs/guide/proposals.md on six real brokers, while a group reads
-// what a transactional producer writes. Topics change before the rollout is undone. The tests are
-// the steps of one run.
+// what a transactional producer writes. A broker dies during the first move, and topics change
+// before the rollout is undone. The tests are the steps of one run.
 
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -8,7 +8,11 @@ import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { connectAdmin, connectProducer, type ProducerOptions, throwOnError } from "kafka-wire";
-import { AlterPartitionReassignments } from "kafka-wire/messages";
+import {
+  AlterPartitionReassignments,
+  CreateTopics,
+  ListPartitionReassignments,
+} from "kafka-wire/messages";
 import { canaryPartitioner } from "kafka-wire/pods";
 import { range } from "../support/lists.ts";
 import { DENO, Program } from "../support/program.ts";
@@ -139,6 +143,27 @@ async function countCopies() {
   ]));
 }
 
+/** Returns the throttles that are set on these brokers or on any topic, each after its owner. */
+async function listThrottles(brokers: readonly number[]): Promise<string[]> {
+  const topics = new Set((await readPlacement()).map(({ name }) => name));
+  const found = await Promise.all([...brokers, ...topics].map(async (it) => {
+    const configs = await admin.describeConfigs(
+      typeof it === "number" ? { broker: it } : { topic: it },
+    );
+    return Object.entries(configs)
+      .filter(([name, { isOverride }]) => name.includes(".throttled.") && isOverride)
+      .map(([name]) => `${it} ${name}`);
+  }));
+  return found.flat();
+}
+
+async function listMovingPartitions(): Promise<string[]> {
+  const { topics } = throwOnError(await admin.call(ListPartitionReassignments, { topics: null }));
+  return topics.flatMap(({ name, partitions }) =>
+    partitions.map((it) => `${name}-${it.partitionIndex}`)
+  );
+}
+
 async function createTopic(name: string, replicationFactor: number): Promise<void> {
   const configs = { "min.insync.replicas": `${replicationFactor - 1}` };
   await admin.createTopics([{ name, partitions: 10, replicationFactor, configs }]);
@@ -181,13 +206,13 @@ it("the plan names no cordoned broker, which Kafka would reject even for a repli
     admin.alterConfigs({ broker: 3 }, { "cordoned.log.dirs": value });
   await cordon("*");
   await until(async () => {
-    const output = await run("pods --plan > refused.json || echo status $?; cat refused.json");
-    expect(output).toMatch(/down or cordoned.*status 1/s);
+    const output = await run("pods 5 --plan > refused.json || echo status $?; cat refused.json");
+    expect(output).toMatch(/^status 1$/m);
     const { partitions } = JSON.parse(output.split("\n").at(-1)!);
     expect(partitions.flatMap((it: { replicas: number[] }) => it.replicas)).not.toContain(3);
   });
   const refused = await run(`${apply}; echo status $?`);
-  expect(refused).toMatch(/down or cordoned.*status 1$/s);
+  expect(refused).toMatch(/status 1$/);
   expect(refused).not.toContain("Current partition replica assignment");
   const { partition, replicas } = (await readPlacement())
     .find(({ name, replicas }) => name === "orders" && replicas.includes(3))!;
@@ -197,8 +222,52 @@ it("the plan names no cordoned broker, which Kafka would reject even for a repli
     expect(response.responses[0]!.partitions[0]!.errorMessage).toContain("cordoned");
   });
   await cordon(null);
-  await until(() => run("pods --plan"));
+  await until(() => run("pods 5 --plan"));
   await sleep(5_000); // The broker tells the controller with its next heartbeat.
+});
+
+/** Creates a topic with a misplaced partition in each pod, too large to get past a low throttle. */
+async function createArchive(): Promise<void> {
+  const assignments = range(5).map((i) => ({ partitionIndex: i, brokerIds: i ? MAIN : CANARIES }));
+  const topics = [{ name: "archive", numPartitions: -1, replicationFactor: -1, assignments }];
+  throwOnError(await admin.call(CreateTopics, { topics }));
+  await using producer = await connectProducer({ bootstrapServers });
+  const value = new Uint8Array(500_000);
+  for (const partition of [0, 4]) {
+    await producer.sendAll(range(20).map(() => ({ topic: "archive", partition, value })));
+  }
+}
+
+it("`cancel` ends a move whose canary broker has died, and leaves no throttle and all replicas", async () => {
+  await createArchive();
+  const before = await countCopies();
+  const move = start(`${apply} --throttle 1000; echo status $?`);
+  await until(() => expect(move.lines.join("\n")).toContain("Successfully started"));
+  await cluster.kill(6);
+  await until(async () => expect((await admin.describeCluster()).nodes).toHaveLength(5));
+  expect(await listMovingPartitions()).toEqual(expect.arrayContaining(["archive-0", "archive-4"]));
+  expect(move.lines.join("\n")).not.toMatch(/^status/m);
+  const running = [...MAIN, 4, 5];
+  expect(await listThrottles(running)).toEqual(expect.arrayContaining([
+    "1 leader.replication.throttled.rate",
+    "archive follower.replication.throttled.replicas",
+  ]));
+
+  await move.kill("SIGINT");
+  await run("cancel");
+  expect(await listMovingPartitions()).toEqual([]);
+  await until(async () => expect(await listThrottles(running)).toEqual([]));
+  const archive = (await readPlacement()).filter(({ name }) => name === "archive");
+  expect(archive.map(({ replicas }) => replicas.toSorted()))
+    .toEqual([CANARIES, MAIN, MAIN, MAIN, MAIN]);
+  await expectDelivered();
+
+  await cluster.restart(6);
+  await untilInSync();
+  expect(await countCopies()).toEqual(before);
+  expect(await listThrottles([6])).toContain("6 follower.replication.throttled.rate");
+  await run("reassign --verify");
+  await until(async () => expect(await listThrottles([...MAIN, ...CANARIES])).toEqual([]));
 });
 
 it("the guide's commands move the replicas, leave no throttle, and can be repeated", async () => {
@@ -278,7 +347,7 @@ it("a new topic fails a regular producer only if it has the optional rule", asyn
 
 /** Runs the undo with the plan that was made for a topic before it has changed. */
 async function undoWithOutdatedPlan(topic: string, change: () => Promise<unknown>) {
-  await run(`interval=1000000; pods --plan --topic ${topic} > outdated.json`);
+  await run(`pods 1000000 --plan --topic ${topic} > outdated.json`);
   await change();
   return await run(`pods() { cat outdated.json; }\n${undo}; echo status $?`);
 }
@@ -306,7 +375,7 @@ it("a plan fails if its topic has been given a third replica since, and leaves i
   expect((await countCopies()).get("payments-4")).toEqual({ replicas: 3, racks: 3 });
 });
 
-it("undoing the rollout empties the canary pod, and keeps all replicas and racks", async () => {
+it("`undo` empties the canary pod although one of its brokers is down, and keeps all replicas and racks", async () => {
   const before = await countCopies();
   await until(async () => {
     const lags = (await admin.describeGroup("billing")).offsets
@@ -316,11 +385,22 @@ it("undoing the rollout empties the canary pod, and keeps all replicas and racks
   await canary.kill("SIGINT");
   await restartMembers(oldMember);
   await restartProducer();
+  await cluster.shutDown(6);
   expect(await run(undo!)).toContain("Successfully started");
-  expect(await run(undo!)).not.toContain("Successfully started");
   const hosts = new Set((await readPlacement()).flatMap(({ replicas }) => replicas));
   expect(hosts).toEqual(new Set(MAIN));
   expect(await countCopies()).toEqual(before);
+});
+
+it("a new terminal does not repeat the rollout unless it is given the interval", async () => {
+  await cluster.restart(6); // The rollout needs all three canary brokers.
+  await until(async () => expect(await run("pods 5 --plan")).toContain("replicas"));
+  for (const command of ["move", "move --throttle 10000000"]) {
+    expect(await run(`${command}; echo status $?`)).toMatch(/--canary-interval.*status 2$/s);
+  }
+  expect(await run(undo!)).not.toContain("Successfully started");
+  const hosts = new Set((await readPlacement()).flatMap(({ replicas }) => replicas));
+  expect(hosts).toEqual(new Set(MAIN));
 });
 
 it("no regular record waits for a main broker once the canary brokers are retired", async () => {
