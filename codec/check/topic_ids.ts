@@ -4,11 +4,17 @@
 import { quoteName } from "../analysis/text/strings.ts";
 import { type Group, toRoute } from "../client/admin/groups.ts";
 import { fetchMetadata } from "../client/admin/metadata.ts";
+import { ApiKey } from "../protocol/catalog/constants.ts";
 import { ConsumerGroupDescribe } from "../protocol/messages/consumer-group-describe.ts";
 import { ShareGroupDescribe } from "../protocol/messages/share-group-describe.ts";
 import type { Session } from "./session.ts";
 
+const FIRST_ID_VERSION = 10;
+
 export async function checkAssignedIds(session: Session, { groupId, type }: Group): Promise<void> {
+  if (session.bootstrap.versions[ApiKey.Metadata]!.max < FIRST_ID_VERSION) {
+    return session.skip("The assigned topic IDs", "unsupported", "they need Metadata version 10");
+  }
   const { groups } = type === "share"
     ? await session.call(ShareGroupDescribe, { groupIds: [groupId] }, toRoute(groupId))
     : await session.call(ConsumerGroupDescribe, { groupIds: [groupId] }, toRoute(groupId));

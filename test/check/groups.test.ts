@@ -372,6 +372,7 @@ describe("checkCluster's group steps", () => {
       reader.read();
       await site.sleep(5_000);
       expect((await check(site, GROUP)).kinds).toEqual([]);
+      expect((await check(site, { ...GROUP, maxApiVersions: { Metadata: 9 } })).kinds).toEqual([]);
       hideTopicIds(site);
       const { kinds, text } = await check(site, GROUP);
       expect(kinds).toEqual(["warning unknown-topic"]);

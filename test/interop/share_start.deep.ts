@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { checkCluster } from "../../codec/check/mod.ts";
 import { AclOperation, CreateAcls } from "../../codec/protocol/catalog/mod.ts";
 import { AclPatternType, AclPermissionType, AclResourceType } from "../../codec/protocol/enums.ts";

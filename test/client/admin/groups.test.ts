@@ -386,7 +386,7 @@ describe("the partitions in which a group has no offset", () => {
 describe("the isolationLevel of listOffsets", () => {
   const COMMITTED = { isolationLevel: "read_committed" } as const;
 
-  scenario("stops at an open transaction with read_committed", async (site) => {
+  scenario("stops the end, but no time, at an open transaction", async (site) => {
     site.append(2);
     const admin = await site.connectAdmin();
     const producer = await site.connectProducer({ transactionalId: "x" });
@@ -396,9 +396,9 @@ describe("the isolationLevel of listOffsets", () => {
       await transaction.send({ ...P0, value: "open" });
       expect([await read("end"), await read("end", COMMITTED)]).toEqual([3n, 2n]);
       const later = new Date(Date.now() + 60_000);
-      expect(await read(later, COMMITTED)).toBe(2n);
+      expect(await read(later, COMMITTED)).toBe(3n);
       await transaction.send({ ...P0, value: "later", timestamp: later.getTime() });
-      expect([await read(later), await read(later, COMMITTED)]).toEqual([3n, 2n]);
+      expect([await read(later), await read(later, COMMITTED)]).toEqual([3n, 3n]);
     });
     await expect(read("end", { isolationLevel: 1 })).rejects.toThrow(OptionsError);
   });

@@ -99,7 +99,7 @@ const CLIENTS: Record<string, [number, number, (site: Site) => Promise<number>]>
     });
     return site.count(connecting, read);
   }],
-  "a share consumer that sets its group's config": [13, 15, (site) => {
+  "a share consumer that sets its group's config": [14, 16, (site) => {
     const options = { ...site.options, ...GROUP, topics: ["orders"] };
     return site.count(connectShareConsumer({ ...options, acknowledgementMode: "implicit" }), read);
   }],

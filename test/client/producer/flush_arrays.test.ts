@@ -57,6 +57,18 @@ describe("an earlier sendAll of an array", () => {
       expect(failures.filter(({ error }) => error.sent !== "no")).toEqual([]);
     }));
 
+  for (const [afterMs, timeoutMs] of [[300, 5_000], [3_000, 5_000], [3_000, 10_000]] as const) {
+    it(`fills no slow link beyond a close of ${timeoutMs} ms, which begins after ${afterMs} ms`, () =>
+      withProducer({ cluster: placeOn(1) }, async (t) => {
+        t.network.setLink({ latencyMs: 5, kbps: 4_000 });
+        const sending = catchClientError(t.producer.sendAll(createRecords(20_000)));
+        await t.sleep(afterMs);
+        await t.producer.close({ timeoutMs });
+        const { failures } = await sending as SendAllError;
+        expect(failures.filter(({ error }) => error.sent !== "no").length).toBe(0);
+      }));
+  }
+
   it("rejects only its own promise if a record fails", () =>
     withProducer(SMALL, async (t) => {
       const records = createRecords().with(30, { ...RECORD, value: Symbol() as never });
