@@ -1,9 +1,10 @@
 import { describe, expect } from "vitest";
+import { ErrorCode } from "kafka-wire";
 import { ApiVersionsServer } from "kafka-wire/messages/api-versions";
 import { DescribeGroupsServer } from "kafka-wire/messages/describe-groups";
 import { ShareGroupDescribeServer } from "kafka-wire/messages/share-group-describe";
 import { allowOnly, OPEN_BY_DEFAULT } from "../client/admin/grants.ts";
-import { describeGroups, EAGER, hideTopicIds, KIP_848 } from "../client/consumer/fixtures.ts";
+import { describeGroups, EAGER, hide, hideTopicIds, KIP_848 } from "../client/consumer/fixtures.ts";
 import { runRelease } from "../client/producer/fixtures.ts";
 import { configure, connect, reportShareOffset } from "../client/share_consumer/fixtures.ts";
 import { type Deployment, ONE_PARTITION, scenario, TWO_TOPICS } from "../support/kit.ts";
@@ -402,6 +403,30 @@ describe("checkCluster's group steps", () => {
       OPEN_BY_DEFAULT,
     );
   }
+
+  scenario("only note a lack of DESCRIBE_CONFIGS if the share group has members", async (site) => {
+    (await connect(site, { configureGroup: false })).read();
+    await site.sleep(2_000);
+    allowOnly(site.cluster, "GROUP", "g", "READ");
+    expect((await check(site, GROUP)).text).toMatch(/^info This user may not read /m);
+  }, OPEN_BY_DEFAULT);
+
+  scenario("need only READ on a consumer group", async (site) => {
+    await site.start(KIP_848);
+    await site.sleep(5_000);
+    allowOnly(site.cluster, "GROUP", "g", "READ");
+    expect((await check(site, GROUP)).kinds).toEqual([]);
+  }, OPEN_BY_DEFAULT);
+
+  scenario("do not blame the assigned ID for a topic that has an error", async (site) => {
+    await site.start(KIP_848);
+    await site.sleep(5_000);
+    hide(site, "orders", ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+    hideTopicIds(site);
+    const { text } = await check(site, GROUP);
+    expect(text).toContain("orders");
+    expect(text).not.toContain("assigned by the ID");
+  });
 
   scenario("find a user who may describe a group but not join it", async (site) => {
     allowOnly(site.cluster, "GROUP", "g", "DESCRIBE");

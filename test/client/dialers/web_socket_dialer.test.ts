@@ -198,6 +198,14 @@ describe("webSocketDialer streams", () => {
     }
   });
 
+  it("fail with the runtime's error as the cause", async () => {
+    const { socket, duplex } = await opened();
+    const error = new Error("Connection reset");
+    socket.onerror?.({ type: "error", error } as never);
+    socket.end(1006);
+    await expect(readText(duplex)).rejects.toMatchObject({ cause: { original: error } });
+  });
+
   it("fail on a text message", async () => {
     const { socket, duplex } = await opened();
     socket.receive("hello");

@@ -27,6 +27,14 @@ describe("an earlier sendAll of an array", () => {
       }));
   }
 
+  it("is written before flush resolves, although a shorter one ends first", () =>
+    withProducer(SMALL, async (t) => {
+      const calls = [10, 40].map((count) => t.producer.sendAll(createRecords(count)));
+      await t.producer.flush();
+      expect(countWritten(t)).toBe(50);
+      await Promise.all(calls);
+    }));
+
   it("is flushed inside a transaction too", () =>
     withProducer({ ...SMALL, transactionalId: "t" }, async (t) => {
       await t.producer.transaction(async (transaction) => {

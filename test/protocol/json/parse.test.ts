@@ -121,6 +121,10 @@ describe("parseJson() object keys", () => {
       expect(error.message).not.toContain(key);
     }
   });
+  it("rejects an unknown key if it is told to", () => {
+    const parse = () => parseJson(allTagsShape, '{"a":0,"z":0}', 0, { unknownKeys: "reject" });
+    expect(errorMessage(parse)).toContain("unknown key");
+  });
   it("rejects a misspelt option", () => {
     const options = { unknownKey: "ignore" } as never;
     expect(() => parseJson(kitchenShape, KITCHEN_JSON, 0, options)).toThrow(OptionsError);

@@ -173,6 +173,14 @@ describe("a position with an epoch that the leader has not reached", () => {
     });
   }
 
+  test("starts again if neither it nor the broker has a topic ID", async (t) => {
+    appendKeys(t, "abcde");
+    const partitions = [{ ...P0, from: FOREIGN }];
+    const options = { partitions, maxApiVersions: { Metadata: 9 }, defaultApiTimeoutMs: 5_000 };
+    const reader = await t.start(options);
+    await t.untilEqual(() => `${reader.offsets()}`, `${range(5)}`);
+  });
+
   test("with this topic's ID can be used again once the leader has caught up", async (t) => {
     appendKeys(t, "abcde");
     const reader = await t.connect({ partitions: [{ ...P0, from: withTopicId(t) }] });

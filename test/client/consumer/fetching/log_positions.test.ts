@@ -76,6 +76,13 @@ describe("a record", () => {
     expect(records.map(after)).toEqual([position, position, position]);
   });
 
+  test("has the epoch of its batch, although the metadata has no epochs", async (t) => {
+    t.moveLeader();
+    t.append(1);
+    const { records } = await t.start({ maxApiVersions: { Metadata: 6 } });
+    await t.untilEqual(() => records[0]?.leaderEpoch, 1);
+  });
+
   test("has no topic ID from an old broker, which ignores that of a position", async (t) => {
     const stored = await readFive(t);
     t.append(1);

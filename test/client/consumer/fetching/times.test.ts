@@ -43,6 +43,15 @@ describe("behind an open transaction", () => {
     await t.untilEqual(() => `${reader.offsets()}`, `${range(5)}`);
   });
 
+  test('"latest" gets the transaction, although the end was not found when connecting', async (t) => {
+    const heal = t.fail("ListOffsets", "OFFSET_NOT_AVAILABLE", { times: Infinity });
+    const reader = await t.start({ autoOffsetReset: "latest" });
+    heal();
+    await t.sleep(5_000);
+    appendTransactions(t, "C");
+    await t.untilEqual(() => `${reader.offsets()}`, `${range(5)}`);
+  });
+
   test("listOffsets applies read_committed only to the end", async (t) => {
     const admin = await t.connectAdmin();
     const lists = await Promise.all(
