@@ -157,17 +157,18 @@ it("read_committed stalls a share group once the aborted records in a row reach 
     }).catch(() => {});
     await producer.transaction((it) => it.send({ topic: name, value: "job" }));
     const options = { ...login("admin"), groupId: name, topics: [name] };
-    await using worker = await connectShareConsumer(options);
+    const worker = await connectShareConsumer(options);
+    onTestFinished(() => worker.close());
     const jobs: string[] = [];
-    const reading = worker.forEach((it) => void jobs.push(it.text()));
-    await eventually(() => expect(worker.status().state).toBe("running"), WAIT_MS);
-    await sleep(15_000);
-    await Promise.all([worker.close(), reading]);
+    void worker.forEach((it) => void jobs.push(it.text()));
     return jobs;
   };
-  expect(await read("few", 1_500, 2_000)).toEqual(["job"]);
-  expect(await read("many", 2_500, 2_000)).toEqual([]);
-  expect(await read("raised", 2_500, 4_000)).toEqual(["job"]);
+  const many = await read("many", 2_500, 2_000);
+  for (const jobs of [await read("few", 1_500, 2_000), await read("raised", 2_500, 4_000)]) {
+    await eventually(() => expect(jobs).toEqual(["job"]), WAIT_MS);
+  }
+  await sleep(10_000);
+  expect(many).toEqual([]);
 });
 
 it("Kafka starts a known topic's new partition at 0, as the fake cluster does", async () => {

@@ -151,7 +151,7 @@ export const HANDLERS: Comparison[] = [
   {
     name:
       "with maxWaitMs, partitions without a backlog share a batch, and so do not run concurrently",
-    covers: ["each batch would span all partitions"],
+    covers: ["fills one batch from all partitions"],
     prepare: (side) => side.createTopic(8, 4),
     kafkajs: (side) => runFourBatches(side),
     async kafkaWire(side) {
