@@ -15,7 +15,7 @@ import { type ESTree, parseSync } from "rolldown/utils";
 export function bindConstants(fileName: string, code: string): string {
   const { program: { body }, errors } = parseSync(fileName, code);
   if (errors[0]) throw new Error(`Cannot parse ${fileName}: ${errors[0].message}`);
-  const refuse = (part: string) => new Error(`Cannot rewrite this in ${fileName}: ${part}`);
+  const reject = (part: string) => new Error(`Cannot rewrite this in ${fileName}: ${part}`);
   const print = ({ start, end }: ESTree.Span) => code.slice(start, end);
   const variables = body.filter((it) => it.type === "VariableDeclaration")
     .flatMap((it) => it.kind === "let" ? it.declarations.map(({ id }) => print(id)) : []);
@@ -25,7 +25,7 @@ export function bindConstants(fileName: string, code: string): string {
   for (const [index, node] of body.entries()) {
     const comment = code.slice(body[index - 1]?.end ?? 0, node.start).trim();
     // A function cannot move above a comment, so each must be the name of a source.
-    if (!/^(\/\/ \S+\.ts(\?\w+)?)?$/.test(comment)) throw refuse(comment);
+    if (!/^(\/\/ \S+\.ts(\?\w+)?)?$/.test(comment)) throw reject(comment);
     if (comment) functionsEnd = lines.push(comment);
     if (node.type === "FunctionDeclaration") {
       const { name, start, end } = node.id!;
@@ -33,14 +33,14 @@ export function bindConstants(fileName: string, code: string): string {
       lines.splice(functionsEnd++, 0, `const ${name} = ${unnamed};`);
     } else if (node.type === "ImportDeclaration" && (body[index - 1] ?? node).type === node.type) {
       const isNamed = node.specifiers.every((it) => it.type === "ImportSpecifier");
-      if (!isNamed || node.attributes.length > 0) throw refuse(print(node));
+      if (!isNamed || node.attributes.length > 0) throw reject(print(node));
       const names = node.specifiers.map(({ local }) => local.name);
       const list = (node.specifiers as ESTree.ImportSpecifier[])
         .map(({ imported, local }) => `${print(imported)} as ${local.name}$in`);
       lines.push(`import { ${list.join(", ")} } from ${print(node.source)};`);
       functionsEnd = lines.push(...names.map((it) => `const ${it} = ${it}$in;`));
     } else if (node.type === "ExportNamedDeclaration" && index === body.length - 1) {
-      if (node.source || node.declaration) throw refuse(print(node));
+      if (node.source || node.declaration) throw reject(print(node));
       const names = new Set(node.specifiers.map(({ local }) => print(local)));
       const variable = variables.find((it) => names.has(it));
       if (variable) throw new Error(`${fileName} must not export the variable ${variable}`);
@@ -48,7 +48,7 @@ export function bindConstants(fileName: string, code: string): string {
       lines.push(...[...names].map((it) => `const ${it}$out = ${it};`));
       lines.push(`export { ${list.join(", ")} };`);
     } else if (isKnownVariable(node)) lines.push(print(node).replace(/^var/, "const"));
-    else throw refuse(print(node));
+    else throw reject(print(node));
   }
   return `${lines.join("\n")}\n`;
 }

@@ -19,7 +19,7 @@ const METADATA = request(ApiKey.Metadata, 1, 7, { topics: [{ name: "orders" }] }
 const BROKERS = response(ApiKey.Metadata, 1, 7, { brokers: [{ host: "kafka-1", port: 9092 }] });
 const LOGIN = request(ApiKey.SaslAuthenticate, 1, 1, { authBytes: utf8("\0a\0hunter2") });
 
-/** Masking changes no byte of these, so there is no reason to refuse them. */
+/** Masking changes no byte of these, so there is no reason to reject them. */
 const UNMASKED: Record<string, Uint8Array> = {
   "no size prefix": METADATA.subarray(4),
   "a wrong size prefix": METADATA.with(3, METADATA.length),

@@ -127,7 +127,7 @@ describe("among brokers of different releases, a transaction's input", () => {
     expect(t.committed()).toBe(1);
   }, MIXED);
 
-  scenario("is refused if only the coordinator is too old", async (t) => {
+  scenario("is rejected if only the coordinator is too old", async (t) => {
     await expect(copyOne(t, 3, 2)).rejects.toThrow("OffsetFetch version 7");
   }, MIXED);
 });
