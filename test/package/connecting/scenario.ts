@@ -73,4 +73,4 @@ export interface Difference {
 
 export const CONNECTED = /^connected$/;
 
-export const NO_CODES = "Workers and browsers do not learn why a connection has failed.";
+export const NO_CODES = "The sockets of Workers and browsers have no error codes.";
