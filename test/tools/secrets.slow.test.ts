@@ -119,7 +119,8 @@ async function readWithInspector(
     if (!details.isFrame) continue;
     lastFrame = id;
     for (const format of ["hex", "c", "typescript"] as const) {
-      add("export", (await session.exportEvent(id, format)).data);
+      // A damaged frame gets an error instead of a file.
+      add("export", await session.exportEvent(id, format).then(({ data }) => data, String));
     }
   }
   if (lastFrame === undefined) return outputs;

@@ -224,7 +224,7 @@ async function renderInspector(bytes: Uint8Array): Promise<string> {
     shown.push(session.getBytes(0, details.byteLength).map(({ value }) => value));
     for (let i = 0; i < details.recordCount; i++) shown.push(session.getRecord(i));
     if (!details.isFrame) continue;
-    shown.push(await session.exportEvent(row.id, "hex"));
+    shown.push(await session.exportEvent(row.id, "hex").catch(String)); // It may be damaged.
     await expect(session.exportEvent(row.id, "pcapng")).rejects.toThrow("no connection to export");
   }
   return stringify(shown);
