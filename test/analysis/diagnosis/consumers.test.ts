@@ -469,7 +469,7 @@ describeCases("a consumer whose offset jumps", {
     (s) =>
       read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 910, { start: 500 })
         .fetch(5, 910, 990, { start: 905 }),
-    "error skipped-records…jumped from offset 110 to 900 in orders-0. The log starts at 500 and ends at 910.",
+    "error skipped-records…jumped from 110 to 900 in orders-0. The log starts at 500 and ends at 910.",
   ],
   "has no range if no later response shows it": [
     (s) => read(s).fetch(3, 110, 110, OUT_OF_RANGE).fetch(4, 900, 900, OUT_OF_RANGE),
