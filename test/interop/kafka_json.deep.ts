@@ -41,7 +41,7 @@ it("parseJson reads the requests and responses in a broker's request log", async
     const api = registry.api(requestApiKey)!;
     for (const [{ name }, body] of [[api.request, request], [api.response, response]]) {
       if (!body) continue;
-      // The log has only the size of record batches, which Kafka's own converters cannot read either.
+      // The log has only the size of record batches, which parseJson does not read.
       const text = JSON.stringify(body).replace(/"recordsSizeInBytes":\d+/g, '"records":""');
       parseJson(findShape(name)!, text, requestApiVersion);
       names.add(name);
