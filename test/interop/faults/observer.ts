@@ -20,7 +20,13 @@ export class CommitObserver {
   }
 
   async #poll(client: ClusterClient, group: string): Promise<void> {
-    const request = { groupId: group, topics: [{ name: INPUT, partitionIndexes: PARTITIONS }] };
+    const request = {
+      groupId: group,
+      topics: [{ name: INPUT, partitionIndexes: PARTITIONS }],
+      // Otherwise a new coordinator responds from its own high watermark, which at first is behind
+      // that of the former one. The last commit would then seem to have been undone.
+      requireStable: true,
+    };
     const route = { coordinator: "group", key: group } as const;
     for (;; await sleep(400)) {
       try {
