@@ -155,6 +155,38 @@ describe("a worker that waits for a transaction", () => {
     }, SIX_PARTITIONS);
   }
 
+  scenario("downloads less than 100 bytes per second for each partition", async (site) => {
+    await begin(site, ["job"], range(30));
+    await start(site);
+    let bytes = 0;
+    site.on(FetchServer, (request, next) => {
+      const response = next(request);
+      if (response) bytes += FetchServer.encodeResponse(response, FetchServer.maxVersion).length;
+      return response;
+    });
+    await site.sleep(10_000);
+    expect(bytes).toBeGreaterThan(0);
+    expect(bytes / 10 / 30).toBeLessThan(100);
+  }, { brokers: 1, topics: [{ name: "orders", partitions: 30 }] });
+
+  scenario("drops no job in restarts, if close has time for a job per partition", async (site) => {
+    const BATCH_MS = 3_000;
+    const end = await begin(site, range(100).map(String), range(6));
+    const deliveryCounts = new Set<number>();
+    for (let restart = 0; restart < 15; restart++) {
+      const consumer = await site.connectShareConsumer();
+      const loop = consumer.forEachBatch((records) => {
+        for (const it of records) deliveryCounts.add(it.deliveryCount);
+        return site.sleep(BATCH_MS);
+      }, { maxRecords: 100 });
+      await site.sleep(10_000);
+      await Promise.all([consumer.close({ timeoutMs: (1 + 6) * BATCH_MS + 5_000 }), loop]);
+      if (restart === 2) await end("commit");
+    }
+    expect(deliveryCounts).toContain(5);
+    expect(listStates(site).filter((it) => it.startsWith("exhausted"))).toEqual([]);
+  }, { brokers: 1, ...SIX_PARTITIONS });
+
   scenario("starts no job on a lock that it could not renew", async (site) => {
     await configure(site, { "share.renew.acknowledge.enable": "false" });
     const end = await begin(site, ["job"]);
