@@ -184,7 +184,11 @@ describe("a worker that waits for a transaction", () => {
       if (restart === 2) await end("commit");
     }
     expect(deliveryCounts).toContain(5);
+    // The restarts have left a backlog, which a fast worker finishes.
+    await start(site, {}, 100);
+    await site.until(() => listStates(site).every((it) => !/^(available|acquired)/.test(it)));
     expect(listStates(site).filter((it) => it.startsWith("exhausted"))).toEqual([]);
+    expect(listStates(site).filter((it) => it.startsWith("accepted"))).toHaveLength(6 * 100);
   }, { brokers: 1, ...SIX_PARTITIONS });
 
   scenario("starts no job on a lock that it could not renew", async (site) => {
